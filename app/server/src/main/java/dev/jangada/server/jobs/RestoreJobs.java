@@ -114,7 +114,8 @@ public final class RestoreJobs {
     }
 
     /**
-     * Begins to plan that the data of an existing PVC is overwritten, after it is saved. Nothing is changed.
+     * Begins to plan that the data of an existing PVC is overwritten, after it is saved. The data and the log of a database are
+     * planned together. Nothing is changed.
      *
      * @return the name of the restore
      */
@@ -130,7 +131,7 @@ public final class RestoreJobs {
         start(
                 folder,
                 true,
-                _ -> restore.plan(SourceName.Live.CURRENT, pvc, true, () -> folder)
+                _ -> restore.planWithRestOfServer(SourceName.Live.CURRENT, pvc, () -> folder)
                         .close());
         return folder.id();
     }

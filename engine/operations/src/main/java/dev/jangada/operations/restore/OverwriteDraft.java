@@ -22,7 +22,6 @@ import dev.jangada.operations.source.SourceWarning;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.maintenance.MissingVolumes;
-import dev.jangada.volumes.restore.UnfitCopies;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
 import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.store.Origin;
@@ -49,6 +48,7 @@ final class OverwriteDraft {
     private final String namespace;
     private final boolean isForced;
     private final PvcSets pvcs;
+    private final SourceData data;
     private final List<Overwrite> overwrites = new ArrayList<>();
     private final List<VolumeBackup> backups = new ArrayList<>();
     private final List<Reason> notes = new ArrayList<>();
@@ -67,6 +67,7 @@ final class OverwriteDraft {
         this.namespace = namespace;
         this.isForced = isForced;
         this.pvcs = new PvcSets(live, namespace);
+        this.data = new SourceData(cluster, volumes, live, live, Optional.empty());
     }
 
     /**
@@ -127,7 +128,7 @@ final class OverwriteDraft {
         }
     }
 
-    void add(VolumeBackup backup, String pvc, PlannedData data) {
+    void add(VolumeBackup backup, String pvc, PlannedData planned) {
         backups.add(backup);
         overwrites.add(new Overwrite(
                 new ObjectKey(
@@ -135,7 +136,7 @@ final class OverwriteDraft {
                         backup.name().namespace(),
                         backup.name().name()),
                 new ObjectKey(RestoredKinds.PVC, namespace, pvc),
-                data));
+                planned));
     }
 
     PlannedRestore plan(Supplier<RestoreFolder> ownFolder) {
@@ -153,7 +154,6 @@ final class OverwriteDraft {
         pvcs.workloads().forEach(this::noteOtherReplicas);
         String source = volumes.sourceOf(newest).toString();
         var planner = new OverwritePlanner(live, cluster.restores().key());
-        var data = new SourceData(cluster, volumes, live, live, Optional.empty());
         return PlannedRestore.ofItself(
                 cluster.restores(),
                 ownFolder.get(),
@@ -197,19 +197,22 @@ final class OverwriteDraft {
         }
     }
 
-    /** PostgreSQL may have its write-ahead log on a volume of its own. */
-    private void requireWholeServers() {
-        Overwrite first = overwrites.getFirst();
-        if (!first.from().equals(first.to()) || !first.data().paths().isEmpty()) {
-            return;
-        }
+    /** The existing PVCs that the draft lacks, although they have the log or the data of one of its databases. */
+    List<VolumeName> restOfServers() {
         var kept = new HashSet<>(pvcs.all());
         overwrites.forEach(each -> kept.remove(each.to().name()));
-        List<VolumeBackup> others = volumes.all().values().stream()
-                .filter(backup -> backup.name().namespace().equals(namespace)
-                        && kept.contains(backup.name().name()))
+        return overwrites.stream()
+                .filter(each ->
+                        each.from().equals(each.to()) && each.data().paths().isEmpty())
+                .flatMap(each -> data.restOfServer(each.from()).stream())
+                .filter(pvc -> kept.contains(pvc.name()))
+                .map(pvc -> new VolumeName(namespace, pvc.name()))
+                .distinct()
                 .toList();
-        List<VolumeName> rest = UnfitCopies.restOfServers(volumes.store(), backups, others);
+    }
+
+    private void requireWholeServers() {
+        List<VolumeName> rest = restOfServers();
         if (!rest.isEmpty()) {
             throw new Problem(
                     ExitCode.REFUSED,

@@ -60,16 +60,24 @@ public record RestoreVolume(
      * @throws Problem if the source lacks the volume or one of the paths, or the cluster lacks the PVC
      */
     public PlannedRestore plan(SourceName.Live to, VolumeName pvc, boolean savesCurrent) {
-        return plan(to, pvc, savesCurrent, cluster.restores()::create);
+        return plan(to, pvc, savesCurrent, cluster.restores()::create, /* withRestOfServer= */ false);
     }
 
     /**
-     * Plans as {@link #plan(SourceName.Live, VolumeName, boolean)} does.
+     * Plans to overwrite a PVC with its own backup, together with those that have the rest of its database. Their data is saved first.
      *
      * @param ownFolder gives the folder of the restore, once source and target are open
      */
-    public PlannedRestore plan(
-            SourceName.Live to, VolumeName pvc, boolean savesCurrent, Supplier<RestoreFolder> ownFolder) {
+    public PlannedRestore planWithRestOfServer(SourceName.Live to, VolumeName pvc, Supplier<RestoreFolder> ownFolder) {
+        return plan(to, pvc, /* savesCurrent= */ true, ownFolder, /* withRestOfServer= */ true);
+    }
+
+    private PlannedRestore plan(
+            SourceName.Live to,
+            VolumeName pvc,
+            boolean savesCurrent,
+            Supplier<RestoreFolder> ownFolder,
+            boolean withRestOfServer) {
         var _ = SourceVolumes.requireBackup(from);
         try (var opened = new OpenSources()) {
             Repository repository = opened.add(cluster.repository().open());
@@ -84,6 +92,12 @@ public record RestoreVolume(
             var draft = new OverwriteDraft(
                     cluster, from, volumes, opened.add(cluster.sources().openLive(to)), pvc.namespace(), isForced);
             draft.add(backup, pvc.name(), data(volumes, backup, selected, savesCurrent));
+            if (withRestOfServer) {
+                for (VolumeName name : draft.restOfServers()) {
+                    VolumeBackup rest = volumes.require(name, _ -> {});
+                    draft.add(rest, name.name(), data(volumes, rest, List.of(), savesCurrent));
+                }
+            }
             return opened.handOver(draft.plan(ownFolder).keeping(repository));
         }
     }

@@ -28,6 +28,7 @@ import dev.jangada.volumes.pause.PauseWarning;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.restore.UnfitCopies;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
+import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import java.util.ArrayList;
@@ -57,6 +58,8 @@ final class SourceData implements VolumeBackups {
 
     /** The volumes with bad data, for each namespace that was asked about. */
     private final Map<String, Set<VolumeName>> bad = new HashMap<>();
+
+    private final Map<String, Map<VolumeName, List<VolumeName>>> servers = new HashMap<>();
 
     /**
      * The data of one restore.
@@ -123,6 +126,23 @@ final class SourceData implements VolumeBackups {
                 .contains(name);
     }
 
+    @Override
+    public synchronized List<ObjectKey> restOfServer(ObjectKey pvc) {
+        return servers
+                .computeIfAbsent(
+                        pvc.namespace(),
+                        namespace -> UnfitCopies.restOfServers(
+                                volumes.store(),
+                                stored.values().stream()
+                                        .filter(backup ->
+                                                backup.name().namespace().equals(namespace))
+                                        .toList()))
+                .getOrDefault(new VolumeName(pvc.namespace(), pvc.name()), List.of())
+                .stream()
+                .map(name -> new ObjectKey(RestoredKinds.PVC, name.namespace(), name.name()))
+                .toList();
+    }
+
     /** Whether the target has a PVC, other than as a copy that is refreshed. */
     private boolean survives(VolumeName pvc) {
         return options.filter(chosen -> chosen.namespaceMapping().containsKey(pvc.namespace()))
@@ -140,8 +160,22 @@ final class SourceData implements VolumeBackups {
      */
     void requireNoneBad(Plan plan) {
         var written = new ArrayList<VolumeBackup>();
-        plan.entries((entry, _) ->
-                backup(entry.source()).filter(_ -> entry.writesData()).ifPresent(written::add));
+        var lost = new TreeSet<ObjectKey>();
+        plan.entries((entry, _) -> {
+            backup(entry.source()).filter(_ -> entry.writesData()).ifPresent(written::add);
+            if (entry.has(PlannedData.Use.IF_LOST)) {
+                lost.add(entry.source());
+            }
+        });
+        List<String> leftOut = lost.stream()
+                .flatMap(pvc -> restOfServer(pvc).stream())
+                .filter(pvc -> !lost.contains(pvc) && survives(new VolumeName(pvc.namespace(), pvc.name())))
+                .map(ObjectKey::path)
+                .toList();
+        if (!leftOut.isEmpty()) {
+            throw new Problem(
+                    ExitCode.REFUSED, VolumeRestoreWarning.SERVER_VOLUME_SURVIVES, MissingVolumes.some(leftOut));
+        }
         Map<VolumeName, List<Problem>> flaws = volumes.flaws(written);
         if (!flaws.isEmpty()) {
             throw new Problem(
@@ -269,7 +303,15 @@ final class SourceData implements VolumeBackups {
                                 command(entry, all));
             }
         }
-        return overwriteCommand(entry, entry.name());
+        return overwriteCommand(
+                entry,
+                Stream.concat(Stream.of(entry.source()), restOfServer(entry.source()).stream())
+                        .filter(pvc -> objects.kinds()
+                                .find(RestoredKinds.PVC)
+                                .flatMap(kind -> objects.get(kind, pvc.namespace(), pvc.name()))
+                                .isPresent())
+                        .map(ObjectKey::name)
+                        .toArray(String[]::new));
     }
 
     private Reason overwriteCommand(PlanEntry entry, String... what) {

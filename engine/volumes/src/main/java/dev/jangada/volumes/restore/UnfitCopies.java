@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -38,15 +39,27 @@ public final class UnfitCopies {
     private static final int MAX_DIRECTORIES = 50;
 
     private static final String GALERA_FILE = "grastate[.]dat";
-    private static final String WAL_DIRECTORY = "archive_status";
     private static final Pattern MAY_BOOTSTRAP = Pattern.compile("safe_to_bootstrap: *1");
+
+    /** What a Deployment appends to the names of its Pods. */
+    private static final Pattern POD_SUFFIX =
+            Pattern.compile("-[b-df-hj-np-tv-xz24-9]{5,10}-[b-df-hj-np-tv-xz24-9]{5}$");
+
+    /** The servers whose log can be on a volume of its own. */
+    private static final List<Layout> LAYOUTS = List.of(
+            new Layout(DatabaseKind.POSTGRESQL, "PG_VERSION", "archive_status"),
+            new Layout(DatabaseKind.MYSQL, "ibdata1|mysql[.]ibd", "ib_logfile0|#ib_redo[0-9]+"),
+            new Layout(DatabaseKind.MONGODB, "WiredTiger", "WiredTigerLog[.][0-9]+"));
+
+    /** The names of files that show the data and the log of a server. */
+    private record Layout(DatabaseKind kind, String data, String log) {}
 
     /**
      * One of the restored volumes.
      *
      * @param pod the name of a Pod that used it
      * @param isClient whether only the image of that Pod has shown its database
-     * @param isWal whether it has the write-ahead log of PostgreSQL, without its data
+     * @param isWal whether it has the write-ahead log of a server, without its data
      */
     record Part(VolumeSummary summary, Origin origin, String pod, boolean isStandby, boolean isClient, boolean isWal) {
 
@@ -85,11 +98,16 @@ public final class UnfitCopies {
 
         /** Whether one has the data of a server, and the other its log. Two data directories may be a database and a copy of it. */
         boolean sharesServerWith(Part other) {
-            return pod.equals(other.pod)
+            return instance().equals(other.instance())
                     && summary.database().equals(other.summary.database())
                     && isWal != other.isWal
                     && !isClient
                     && !other.isClient;
+        }
+
+        /** The same for the Pods of a Deployment that follow each other. */
+        private String instance() {
+            return POD_SUFFIX.matcher(pod).replaceFirst("-");
         }
 
         /** The same for the PVCs of one claim template of a StatefulSet. */
@@ -141,30 +159,34 @@ public final class UnfitCopies {
         return findings;
     }
 
-    /** Those of some other volumes that have the write-ahead log or the data that belongs to a restored one. */
-    public static List<VolumeName> restOfServers(
-            VolumeStore store, List<VolumeBackup> restored, List<VolumeBackup> others) {
-        List<Part> own = ofPostgresql(store, restored).toList();
-        return ofPostgresql(store, own.isEmpty() ? List.of() : others)
-                .filter(other -> own.stream().anyMatch(other::sharesServerWith))
-                .map(other -> other.summary().name())
+    /** For the volumes of a namespace that have only the data or only the log of a server, those with the rest. */
+    public static Map<VolumeName, List<VolumeName>> restOfServers(VolumeStore store, List<VolumeBackup> namespace) {
+        List<VolumeBackup> servers = namespace.stream()
+                .filter(backup -> backup.hasFiles() && layout(backup).isPresent())
                 .toList();
+        List<Part> parts = servers.stream()
+                .filter(_ -> servers.size() > 1)
+                .flatMap(backup -> part(store, backup).stream())
+                .toList();
+        return parts.stream()
+                .collect(Collectors.toMap(
+                        part -> part.summary().name(),
+                        part -> parts.stream()
+                                .filter(part::sharesServerWith)
+                                .map(other -> other.summary().name())
+                                .toList()));
     }
 
-    private static Stream<Part> ofPostgresql(VolumeStore store, List<VolumeBackup> backups) {
-        return backups.stream().filter(UnfitCopies::isPostgresql).flatMap(backup -> part(store, backup).stream());
+    private static Optional<Layout> layout(VolumeBackup backup) {
+        return LAYOUTS.stream()
+                .filter(layout -> backup.summary().database().equals(Optional.of(layout.kind.title())))
+                .findFirst();
     }
 
-    private static boolean isPostgresql(VolumeBackup backup) {
-        return backup.hasFiles() && backup.summary().database().equals(Optional.of(DatabaseKind.POSTGRESQL.title()));
-    }
-
-    /** In a data directory, PG_VERSION is nearer to the top than the log. */
     private static boolean isWal(VolumeStore store, VolumeBackup backup) {
-        return isPostgresql(backup)
-                && locate(store, backup, "PG_VERSION|" + WAL_DIRECTORY)
-                        .filter(path -> path.endsWith(WAL_DIRECTORY))
-                        .isPresent();
+        return layout(backup)
+                .filter(layout -> !has(store, backup, layout.data) && has(store, backup, layout.log))
+                .isPresent();
     }
 
     /** Members wait for each other, unless one was the last to stop. A single one joins those that have survived. */

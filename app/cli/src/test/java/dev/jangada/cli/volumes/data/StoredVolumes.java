@@ -50,7 +50,8 @@ import java.util.OptionalLong;
  * Writes backups with volume data into the repository of a fixture, without a cluster. A volume has {@code motd.txt} with its name and the
  * time, {@code media/logo.png} with {@link #LOGO}, and a link. Names that end in {@code .statefulset} are dumps. One that ends in {@code .pod} is a built-in dump of the volume {@code mongo}, which is paused in runs without it.
  * The volume {@code sqlite} is an unprotected database, and {@code emptied} counts as empty from its second backup on. Those that begin with {@code galera} are paused members of a Galera cluster, which {@code galera-last} may bootstrap.
- * {@code pgdata} and {@code pgwal} have the data and the log of one PostgreSQL server.
+ * {@code pgdata} and {@code pgwal} have the data and the log of one PostgreSQL server, and {@code mydata} and {@code mylog} those of a
+ * MySQL Deployment, whose Pod has another name in each backup.
  */
 public record StoredVolumes(BackupFixture fixture, Selection selection) {
 
@@ -186,9 +187,13 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
         boolean isDump = name.name().contains(".");
         boolean isGalera = name.name().startsWith("galera");
         boolean isPostgres = name.name().matches("pgdata|pgwal");
+        boolean isMysql = name.name().matches("mydata|mylog");
+        String pod = isMysql
+                ? "my-5d8f7c6b9-bcdf" + (4 + store.runs().list(Optional.empty()).size())
+                : "pg-1";
         Optional<String> database = Optional.of("MongoDB")
                 .filter(_ -> name.name().matches("mongo|.*\\.pod"))
-                .or(() -> Optional.of("MySQL/MariaDB").filter(_ -> isGalera))
+                .or(() -> Optional.of("MySQL/MariaDB").filter(_ -> isGalera || isMysql))
                 .or(() -> Optional.of("PostgreSQL").filter(_ -> isPostgres));
         String header = name.name().equals("pg.statefulset") ? "--\n-- PostgreSQL database cluster dump\n" : "";
         byte[] motd = (header + motd(name.toString(), started.minusSeconds(60))).getBytes(StandardCharsets.UTF_8);
@@ -210,6 +215,9 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
                                         .getBytes(StandardCharsets.UTF_8));
                         data.file("ibdata1", file, LOGO);
                         data.file("ib_logfile0", file, LOGO);
+                    }
+                    if (isMysql) {
+                        data.file(name.name().equals("mydata") ? "ibdata1" : "ib_logfile0", file, LOGO);
                     }
                     if (name.name().equals("pgdata")) {
                         data.file("PG_VERSION", file, LOGO);
@@ -246,7 +254,7 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
                     Optional.empty(),
                     Optional.empty(),
                     "node1",
-                    Optional.of(new PodConstraints("pg-1", Json.object())).filter(_ -> isPostgres),
+                    Optional.of(new PodConstraints(pod, Json.object())).filter(_ -> isPostgres || isMysql),
                     0,
                     "",
                     dumps,

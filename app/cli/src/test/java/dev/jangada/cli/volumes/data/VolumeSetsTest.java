@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.backup.BackupFixture;
+import dev.jangada.cli.serve.RunningPages;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.source.FakeSource;
@@ -253,37 +254,85 @@ class VolumeSetsTest {
         assertThat(heldAmong(own, 40, "galera-lost", "galera-gone")).hasSize(2);
     }
 
-    @Test
-    void theDataAndTheLogOfPostgresqlAreRestoredOnlyTogether(@TempDir Path folder) throws IOException {
+    @ParameterizedTest
+    @CsvSource({"pgdata, pgwal", "mydata, mylog"})
+    void theDataAndTheLogOfADatabaseAreRestoredOnlyTogether(String data, String log, @TempDir Path folder)
+            throws IOException {
         cluster.apply(BackupFixture.json(NAMESPACE.replace("shop", "ledger")));
-        for (String name : List.of("pgdata", "pgwal")) {
+        for (String name : List.of(data, log)) {
             cluster.apply(BackupFixture.json(PV.formatted(name)));
             cluster.apply(BackupFixture.json(PVC.formatted(name).replace("shop", "ledger")));
         }
         var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
         own.fixture().init();
         String both = own.backUp(
-                Instant.now().minus(Duration.ofHours(2)), List.of("ledger/pgdata", "ledger/pgwal"), List.of());
-        var _ = own.backUp(Instant.now().minus(Duration.ofHours(1)), List.of("ledger/pgdata"), List.of());
+                Instant.now().minus(Duration.ofHours(2)), List.of("ledger/" + data, "ledger/" + log), List.of());
+        var _ = own.backUp(Instant.now().minus(Duration.ofHours(1)), List.of("ledger/" + data), List.of());
         cluster.kubectl(
                 "wait", "pvc", "--all", "-n", "ledger", "--for=jsonpath={.status.phase}=Bound", "--timeout=120s");
         Function<String, CliResult> plan =
                 words -> own.fixture().run(("volumes restore -n ledger --dry-run --from=backup:" + words).split(" "));
 
         Map.of(
-                        both + " pgdata",
-                        "also has files in ledger/pgwal",
-                        both + " pgwal",
-                        "also has files in ledger/pgdata",
-                        "latest pgdata pgwal",
-                        "its log does not fit its data")
+                        both + " " + data,
+                        "also has files in ledger/" + log,
+                        both + " " + log,
+                        "also has files in ledger/" + data,
+                        "latest " + data + " " + log,
+                        "its log does not fit its data",
+                        both + " --lost " + log,
+                        "also has files in ledger/" + data)
                 .forEach((words, reason) -> {
                     CliResult refused = plan.apply(words);
                     assertThat(refused.code()).as(refused.err()).isEqualTo(5);
                     assertThat(refused.err()).containsIgnoringWhitespaces(reason);
-                    assertThat(plan.apply(words + " --force").out()).contains("ledger/pg");
+                    assertThat(plan.apply(words + " --force").out()).contains("ledger/" + data.substring(0, 2));
                 });
-        assertThat(plan.apply(both + " pgdata pgwal").out()).contains("ledger/pgdata", "ledger/pgwal");
+        assertThat(plan.apply(both + " " + data + " " + log).out()).contains("ledger/" + data, "ledger/" + log);
+        try (RunningPages pages = own.fixture().serve()) {
+            String volume = "/volumes?name=ledger%2F" + log;
+            pages.await(pages.submit(volume, volume, "from=backup:" + both), data, log, "Continue to confirm");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lost-log, pgdata, 1", "lost-data, pgwal, 1", "lost-both, '', 0"})
+    void noDatabaseStartsOnABackupBesideAVolumeThatHasSurvived(
+            String namespace, String survivor, int stopped, @TempDir Path folder) throws IOException {
+        cluster.apply(BackupFixture.json(STORAGE_CLASS));
+        cluster.apply(BackupFixture.json(NAMESPACE.replace("shop", namespace)));
+        var source = new FakeSource("live:cais").add(NAMESPACE.replace("shop", namespace));
+        for (String name : List.of("pgdata", "pgwal")) {
+            String pvc = ofClass(name, namespace).replace("\"volumeName\":\"", "\"volumeName\":\"" + namespace + "-");
+            source.add(pvc);
+            if (name.equals(survivor)) {
+                cluster.apply(BackupFixture.json(PV.formatted(namespace + "-" + name)));
+                cluster.apply(BackupFixture.json(pvc));
+            }
+        }
+        source.add(WORKLOAD.formatted("Deployment", "pg", "other", "", "pgdata")
+                .replace("shop", namespace)
+                .replace("\"replicas\":0", "\"replicas\":1")
+                .replace(
+                        "\"volumes\":[",
+                        "\"volumes\":[{\"name\":\"w\",\"persistentVolumeClaim\":{\"claimName\":\"pgwal\"}},"));
+        var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        own.fixture().init();
+        var _ = own.backUp(
+                Instant.now().minus(Duration.ofHours(1)),
+                source,
+                List.of(namespace + "/pgdata", namespace + "/pgwal"),
+                List.of(),
+                List.of());
+        String restore = "restore --from=backup:latest --dry-run -n " + namespace;
+
+        assertThat(heldStopped(own, restore)).hasSize(stopped);
+        assertThat(heldStopped(own, restore + " --force")).isEmpty();
+        if (stopped > 0) {
+            assertThat(own.fixture().run(restore.split(" ")).out())
+                    .containsIgnoringWhitespaces(
+                            "also has files in " + survivor, "volumes restore " + survivor + " pg");
+        }
     }
 
     @ParameterizedTest

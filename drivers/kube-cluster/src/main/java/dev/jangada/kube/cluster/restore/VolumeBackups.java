@@ -15,6 +15,11 @@ public interface VolumeBackups {
         return false;
     }
 
+    /** The PVCs with the log of the database whose data a PVC has, or the reverse. All keys are those of the source. */
+    default List<ObjectKey> restOfServer(ObjectKey pvc) {
+        return List.of();
+    }
+
     /** What the user must know about the planned entries that have {@link PlanEntry#data()}, and about other data of the source. */
     List<Reason> notes(List<PlanEntry> entries);
 

@@ -29,6 +29,7 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.problem.Problem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,7 @@ final class DataRules {
     private final boolean sameCluster;
     private final Map<ObjectKey, Verdict> verdicts = new ConcurrentHashMap<>();
     private final Map<ObjectKey, PlanEntry> planned = new ConcurrentHashMap<>();
+    private final Map<ObjectKey, Reason> besideSurvivors = new ConcurrentHashMap<>();
     private final VolumeNodes nodes;
     private final StorageClasses classes;
     private boolean hasAskedHosts;
@@ -503,8 +505,12 @@ final class DataRules {
 
     /** Adds the warning about a PVC to its entry. That the data is gone says more than that the new volume is empty. */
     PlanEntry withWarning(KubeObject source, PlanEntry draft) {
+        Optional<ObjectKey> survivor = survivorBeside(draft);
+        survivor.ifPresent(other -> besideSurvivors.put(
+                draft.target(),
+                Reason.of(RestoreMessage.DATA_BESIDE_SURVIVOR, draft.target().path(), other.name())));
         PlanEntry entry = draft.writesData()
-                        && backups.filter(stored -> stored.isBad(source.key())).isPresent()
+                        && (backups.filter(stored -> stored.isBad(source.key())).isPresent() || survivor.isPresent())
                 ? draft.toBuilder()
                         .consequences(Stream.concat(
                                         draft.consequences().stream(),
@@ -523,6 +529,26 @@ final class DataRules {
                                 .toList())
                         .build())
                 .orElse(entry);
+    }
+
+    /** A PVC that keeps the current log or data of a database whose other part gets backed-up files. */
+    private Optional<ObjectKey> survivorBeside(PlanEntry pvc) {
+        return backups.filter(_ -> pvc.has(PlannedData.Use.NEW_VOLUME) && pvc.writesData()).stream()
+                .flatMap(stored -> stored.restOfServer(pvc.source()).stream())
+                .flatMap(other -> objects.get(other).stream())
+                .filter(other -> keepsItsFiles(other, new ObjectKey(RestoredKinds.PVC, pvc.namespace(), other.name())))
+                .map(KubeObject::key)
+                .findFirst();
+    }
+
+    /** A volume that is filled only if it is empty has kept its files, as a rule, in the cluster that has released it. */
+    private boolean keepsItsFiles(KubeObject pvc, ObjectKey inTarget) {
+        return ofClaim(pvc)
+                        .data()
+                        .filter(data -> data.use() == PlannedData.Use.KEPT
+                                || (data.use() == PlannedData.Use.IF_EMPTY && sameCluster))
+                        .isPresent()
+                && find(inTarget).flatMap(live -> refresh(pvc, live)).isEmpty();
     }
 
     /** Records an entry for the plan's header. */
@@ -552,7 +578,8 @@ final class DataRules {
     }
 
     List<Reason> notes() {
-        return backups.map(stored -> stored.notes(List.copyOf(new TreeMap<>(planned).values())))
-                .orElse(List.of());
+        var notes = new ArrayList<>(new TreeMap<>(besideSurvivors).values());
+        backups.ifPresent(stored -> notes.addAll(stored.notes(List.copyOf(new TreeMap<>(planned).values()))));
+        return notes;
     }
 }
