@@ -153,7 +153,7 @@ final class OverwriteDraft {
         noteOlderThan(newest);
         pvcs.workloads().forEach(this::noteOtherReplicas);
         String source = volumes.sourceOf(newest).toString();
-        var planner = new OverwritePlanner(live, cluster.restores().key());
+        var planner = new OverwritePlanner(live, cluster.restores().key(), /* refusesDangers= */ !isForced);
         return PlannedRestore.ofItself(
                 cluster.restores(),
                 ownFolder.get(),

@@ -376,6 +376,60 @@ class VolumeSetsTest {
                 .isZero();
     }
 
+    @Test
+    void aWorkloadThatGitOpsWouldStartAgainIsNotStopped(@TempDir Path folder) throws IOException {
+        cluster.apply(BackupFixture.json(NAMESPACE.replace("shop", "git")));
+        cluster.apply(BackupFixture.json("""
+            {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition","metadata":{"name":"applications.argoproj.io"},
+             "spec":{"group":"argoproj.io","scope":"Namespaced","names":{"kind":"Application","plural":"applications"},
+              "versions":[{"name":"v1alpha1","served":true,"storage":true,
+               "schema":{"openAPIV3Schema":{"type":"object","x-kubernetes-preserve-unknown-fields":true}}}]}}"""));
+        cluster.kubectl("wait", "crd/applications.argoproj.io", "--for=condition=Established");
+        List<String> names = List.of("fixed", "scaled", "ignored");
+        for (String name : names) {
+            cluster.apply(BackupFixture.json(PV.formatted(name)));
+            cluster.apply(BackupFixture.json(PVC.formatted(name).replace("shop", "git")));
+            Path manifests = Files.writeString(
+                    folder.resolve(name + ".json"),
+                    WORKLOAD.formatted("Deployment", name, "other", "", name)
+                                    .replace("shop", "git")
+                                    .replace("\"replicas\":0,", name.equals("scaled") ? "" : "\"replicas\":1,")
+                                    .replace(
+                                            "meta.helm.sh/release-name\":\"other",
+                                            "argocd.argoproj.io/tracking-id\":\"" + name + ":")
+                            + """
+                {"apiVersion":"argoproj.io/v1alpha1","kind":"Application","metadata":{"name":"%s","namespace":"git"},
+                 "spec":{"syncPolicy":{"automated":{"selfHeal":true}},"ignoreDifferences":[{"jsonPointers":["%s"]}]}}""".formatted(name, name.equals("ignored") ? "/spec/replicas" : "/data"));
+            cluster.kubectl("apply", "--server-side", "--field-manager=argocd-controller", "-f", manifests.toString());
+        }
+        var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        own.fixture().init();
+        // A plan for Jobs asks no host.
+        Files.writeString(folder.resolve("jangada.yaml"), "volumes: {transport: jobs}\n", StandardOpenOption.APPEND);
+        var _ = own.backUp(
+                Instant.now().minus(Duration.ofHours(1)),
+                names.stream().map("git/"::concat).toList(),
+                List.of());
+        cluster.kubectl("wait", "pvc", "--all", "-n", "git", "--for=jsonpath={.status.phase}=Bound", "--timeout=120s");
+        Function<String, CliResult> restore =
+                words -> own.fixture().run(("volumes restore -n git --from=backup:latest " + words).split(" "));
+
+        for (String words : List.of("fixed", "fixed --lost")) {
+            assertThat(restore.apply(words + " --dry-run -ojson").out())
+                    .as(words)
+                    .contains("known-danger");
+        }
+        for (String words : List.of("fixed --force", "fixed --lost --force", "scaled", "ignored")) {
+            assertThat(restore.apply(words + " --dry-run -ojson").out())
+                    .as(words)
+                    .contains("argo-cd-")
+                    .doesNotContain("known-danger");
+        }
+        CliResult refused = restore.apply("fixed --yes");
+        assertThat(refused.code()).as(refused.err()).isEqualTo(5);
+        assertThat(refused.err()).containsIgnoringWhitespaces("argocd app set fixed", "--force");
+    }
+
     private static String ofClass(String pvc, String namespace) {
         return PVC.formatted(pvc)
                 .replace("shop", namespace)

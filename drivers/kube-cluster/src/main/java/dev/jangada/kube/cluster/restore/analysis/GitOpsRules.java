@@ -25,6 +25,8 @@ final class GitOpsRules {
     private static final String TRACKING_ID = "argocd.argoproj.io/tracking-id";
     private static final String ARGO_INSTANCE = "argocd.argoproj.io/instance";
     private static final String INSTANCE = "app.kubernetes.io/instance";
+    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    private static final Pattern MANAGER = Pattern.compile("argocd-.*|(kustomize|helm)-controller");
     private static final Pattern TRACKING_KEY = Pattern.compile(
             "argocd[.]argoproj[.]io/(tracking-id|installation-id|instance)|(kustomize|helm)[.]toolkit[.]fluxcd[.]io/name(space)?");
     /** Names appear in commands that users copy, so other text is not taken for a name. */
@@ -33,11 +35,12 @@ final class GitOpsRules {
     private final TargetState state;
     private final ConsequenceAnalyzer.Origin origin;
     private final boolean restoresObjects;
+    private final boolean stopsForData;
     private final NamespaceIndex<Application> applications;
     private final Map<String, Optional<Application>> applicationsByName = new ConcurrentHashMap<>();
     private final Map<ObjectKey, JsonNode> fluxObjects = new ConcurrentHashMap<>();
 
-    private record Application(ObjectKey key, boolean automated, boolean selfHeals) {
+    private record Application(ObjectKey key, boolean automated, boolean selfHeals, boolean ignoresReplicas) {
         /** An Application outside Argo CD's own namespace is tracked as NAMESPACE_NAME or NAMESPACE/NAME. */
         boolean isNamed(String name) {
             return key.name().equals(name) || key.path().equals(name);
@@ -47,13 +50,16 @@ final class GitOpsRules {
     GitOpsRules(TargetState state, ConsequenceAnalyzer.Origin origin, RestoreOptions options) {
         this.state = state;
         this.restoresObjects = !options.has(RestoreFlag.VERBATIM) && !options.has(RestoreFlag.VOLUME_DATA);
+        this.stopsForData = options.has(RestoreFlag.VOLUME_DATA);
         this.origin = origin;
         this.applications = new NamespaceIndex<>(state.target(), APPLICATION, object -> {
-            JsonNode automated = object.tree().at("/spec/syncPolicy/automated");
+            JsonNode spec = object.tree().path("spec");
+            JsonNode automated = spec.at("/syncPolicy/automated");
             return Optional.of(new Application(
                     object.key(),
                     automated.isObject() && automated.path("enabled").asBoolean(true),
-                    automated.path("selfHeal").asBoolean()));
+                    automated.path("selfHeal").asBoolean(),
+                    spec.path("ignoreDifferences").toString().contains("replicas")));
         });
     }
 
@@ -86,7 +92,10 @@ final class GitOpsRules {
         applicationName(metadata).ifPresent(name -> {
             Optional<Application> application = application(name);
             if (application.map(Application::automated).orElse(isMarked(metadata) && mayBeManagedRemotely(write))) {
-                boolean isCertain = application.filter(Application::selfHeals).isPresent() && overwrites(write);
+                boolean isCertain = application
+                                .filter(found -> found.selfHeals && !(stopsForData && found.ignoresReplicas))
+                                .isPresent()
+                        && overwrites(write);
                 write.add(isCertain ? ConsequenceType.ARGO_CD_SELF_HEALS : ConsequenceType.ARGO_CD_REVERTS, name);
             }
         });
@@ -150,9 +159,24 @@ final class GitOpsRules {
 
     /** Whether the purpose of a write is to replace what the controller maintains. */
     private boolean overwrites(Write write) {
-        return restoresObjects
+        return (stopsForData ? hasReplicasInGit(write.before()) : restoresObjects)
                 && write.entry().action() == Action.CHANGE
                 && !write.entry().writesData();
+    }
+
+    /** A workload whose manifest leaves the replicas to an autoscaler stays stopped. */
+    private static boolean hasReplicasInGit(JsonNode workload) {
+        JsonNode applied = workload.at("/metadata/annotations").path(LAST_APPLIED);
+        // With a client-side apply, the manager also owns the defaults.
+        return workload.path("spec").has("replicas")
+                && (applied.isTextual()
+                        ? applied.asText().contains("\"replicas\":")
+                        : workload.at("/metadata/managedFields")
+                                .valueStream()
+                                .anyMatch(entry ->
+                                        MANAGER.matcher(entry.path("manager").asText())
+                                                        .matches()
+                                                && entry.at("/fieldsV1/f:spec").has("f:replicas")));
     }
 
     /** Argo CD and Flux can run in another cluster. Their marks then count if they were set in the target. */

@@ -50,16 +50,27 @@ public final class OverwritePlanner {
             RestoreOptions.DEFAULT.with(Set.of(RestoreFlag.MANAGED_FIELDS, RestoreFlag.VOLUME_DATA));
 
     /** Of what follows from stopping a workload, what the user must know besides the stop itself. */
-    private static final Set<ConsequenceType> NOTABLE =
-            Set.of(ConsequenceType.ARGO_CD_REVERTS, ConsequenceType.FLUX_REVERTS, ConsequenceType.BACKEND_STOPS);
+    private static final Set<ConsequenceType> NOTABLE = Set.of(
+            ConsequenceType.ARGO_CD_SELF_HEALS,
+            ConsequenceType.FLUX_RECONCILES,
+            ConsequenceType.ARGO_CD_REVERTS,
+            ConsequenceType.FLUX_REVERTS,
+            ConsequenceType.BACKEND_STOPS);
 
     private final RestoreTarget target;
     private final FingerprintKey key;
+    private final boolean refusesDangers;
 
     /** A planner for the PVCs of a cluster. */
     public OverwritePlanner(ObjectSource target, FingerprintKey key) {
+        this(target, key, /* refusesDangers= */ false);
+    }
+
+    /** @param refusesDangers whether it is an obstacle that a workload would not stay stopped, or that a webhook needs it */
+    public OverwritePlanner(ObjectSource target, FingerprintKey key, boolean refusesDangers) {
         this.target = new RestoreTarget(target);
         this.key = key;
+        this.refusesDangers = refusesDangers;
     }
 
     /**
@@ -89,6 +100,9 @@ public final class OverwritePlanner {
         List<PlanEntry> written = entries.stream().filter(PlanEntry::writesData).toList();
         var notes = new ArrayList<>(List.of(Reason.of(RestoreMessage.OVERWRITES, source)));
         var obstacles = new ArrayList<>(obstacles(entries));
+        if (refusesDangers) {
+            obstacles.addAll(UnmetRequests.refusals(entries.stream().flatMap(entry -> entry.consequences().stream())));
+        }
         if (volumes.getFirst().data().savesCurrent()) {
             unfinishedRestore(pvcs).ifPresent(obstacles::add);
         }

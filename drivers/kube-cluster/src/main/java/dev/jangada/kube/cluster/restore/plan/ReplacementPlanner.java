@@ -63,7 +63,7 @@ public final class ReplacementPlanner {
      * @param storageClasses only PVCs of these; empty for all
      * @param newClass for the new volumes, if it is another one
      * @param withSecrets whether a new cluster gets the Secrets that Git does not have
-     * @param isForced whether volumes are also restored for operators that may not use their files
+     * @param isForced whether volumes are also restored for operators that may not use their files, and under GitOps
      */
     public record Request(
             boolean isNewCluster,
@@ -132,14 +132,20 @@ public final class ReplacementPlanner {
             return writer.finish(PlanHeader.builder(source, target.identity(), OverwritePlanner.OPTIONS)
                     .counts(writer.counts())
                     .notes(List.copyOf(notes))
-                    .obstacles(
-                            written.isEmpty()
-                                    ? List.of()
-                                    : backups.obstacle().stream().toList())
+                    .obstacles(written.isEmpty() ? List.of() : obstacles(written))
                     .build());
         } catch (IOException | UncheckedIOException e) {
             throw JournalFolder.cannotWrite(folder.path(), e);
         }
+    }
+
+    /** A webhook's backend is no obstacle here, because it does not work without its volume anyway. */
+    private List<Reason> obstacles(List<PlanEntry> written) {
+        var obstacles = new ArrayList<>(UnmetRequests.refusals(written.stream()
+                .flatMap(entry -> entry.consequences().stream())
+                .filter(consequence -> !request.isForced && consequence.type() != ConsequenceType.BACKEND_STOPS)));
+        backups.obstacle().ifPresent(obstacles::add);
+        return obstacles;
     }
 
     private void note(RestoreMessage message, Stream<PlanEntry> entries) {

@@ -12,8 +12,10 @@ import dev.jangada.kube.cluster.restore.consequence.Handling;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Collects for the header of a plan why the user will not get all that was asked for, and why the restore must not begin. Thread-safe. */
 final class UnmetRequests {
@@ -82,7 +84,15 @@ final class UnmetRequests {
     }
 
     synchronized List<Reason> obstacles() {
-        return refused.values().stream()
+        return refusals(refused.values().stream());
+    }
+
+    /** An obstacle for the first consequence of each type that keeps a restore from beginning. */
+    static List<Reason> refusals(Stream<Consequence> consequences) {
+        var types = EnumSet.noneOf(ConsequenceType.class);
+        return consequences
+                .filter(consequence ->
+                        consequence.type().handling() == Handling.REFUSE && types.add(consequence.type()))
                 .map(danger -> Reason.quoting(
                         RestoreMessage.KNOWN_DANGER,
                         locale ->
