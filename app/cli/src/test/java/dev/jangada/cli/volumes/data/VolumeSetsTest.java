@@ -291,7 +291,7 @@ class VolumeSetsTest {
         assertThat(plan.apply(both + " " + data + " " + log).out()).contains("ledger/" + data, "ledger/" + log);
         try (RunningPages pages = own.fixture().serve()) {
             String volume = "/volumes?name=ledger%2F" + log;
-            pages.await(pages.submit(volume, volume, "from=backup:" + both), data, log, "Continue to confirm");
+            pages.await(pages.submit(volume, volume, "from=backup:" + both), "Plan: change 2", data, log);
         }
     }
 

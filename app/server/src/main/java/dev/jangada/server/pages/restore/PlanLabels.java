@@ -63,7 +63,7 @@ final class PlanLabels {
             }
         }
         if (header.overwritesData()) {
-            return format.text(RestorePageMessage.ONE_VOLUME);
+            return format.text(RestorePageMessage.ONLY_VOLUME_DATA);
         }
         Map<String, String> mapping = header.options().namespaceMapping();
         return namespaces.isEmpty()

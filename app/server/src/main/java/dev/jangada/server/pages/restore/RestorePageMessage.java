@@ -195,5 +195,5 @@ enum RestorePageMessage implements Message {
     DELETED_NAMESPACE,
     DELETED_OBJECTS,
     RESTORE_FROM_BEFORE,
-    ONE_VOLUME
+    ONLY_VOLUME_DATA
 }
