@@ -227,6 +227,42 @@ class HeldBackTest {
         assertThat(kubectl(production, replicas)).isEqualTo("2");
     }
 
+    @Test
+    void aStartDoesNotFinishAStuckRollout() throws IOException {
+        String uid = kubectl(production, "get deploy/web -n shop -o=jsonpath={.metadata.uid}");
+        create("""
+                {apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: web-old, namespace: shop, labels: {app: web},
+                   ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: web, uid: "%s", controller: true}]},
+                 spec: {replicas: 2, selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
+                   spec: {containers: [{name: c, image: "web:old"}]}}}}""".formatted(uid));
+        kubectl(production, "patch deploy/web -n shop --subresource=status -p={\"status\":{\"replicas\":2}}");
+        exits(0, "backup create");
+        kubectl(production, "delete deploy/web rs/web-old -n shop");
+        String replicas = "get deploy/web -n shop -o=jsonpath={.spec.replicas}";
+        String start = exits(0, RESTORE + "--stopped").replaceFirst("(?s).*jangada (restore start \\d\\S+).*", "$1");
+
+        exits(5, start + " --yes");
+
+        assertThat(kubectl(production, replicas)).isEqualTo("0");
+        exits(0, start + " --force --dry-run");
+        kubectl(production, "set image deploy/web -n shop c=web:old");
+        exits(0, start + " --yes");
+        assertThat(kubectl(production, replicas)).isEqualTo("2");
+    }
+
+    @Test
+    void aPausedDeploymentWithoutItsPodsIsNoSuccess() {
+        kubectl(production, "rollout pause deploy/web -n shop");
+        exits(0, "backup create");
+        kubectl(production, "delete deploy/web -n shop");
+        exits(0, RESTORE);
+        kubectl(production, "patch deploy/web -n shop --subresource=status -p={\"status\":{\"replicas\":2}}");
+        exits(0, "backup create");
+        kubectl(production, "delete deploy/web -n shop");
+
+        assertThat(exits(3, RESTORE)).containsIgnoringWhitespaces("kubectl rollout resume");
+    }
+
     private static String idToForce(String report) {
         assertThat(report).containsPattern("jangada restore start \\S+ .*--force");
         return report.replaceFirst("(?s).*jangada restore start (\\S+) .*--force.*", "$1");

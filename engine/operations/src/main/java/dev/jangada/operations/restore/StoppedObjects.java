@@ -10,8 +10,10 @@ import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
+import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.source.DesiredState;
 import dev.jangada.kube.cluster.restore.source.SourceObjects;
+import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.dump.convert.VersionConverter;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.KubeObject;
@@ -81,12 +83,16 @@ final class StoppedObjects {
      */
     static long writeStarted(RestoreFolder done, RestoreFolder start, ObjectSource cluster, boolean force) {
         var unsafe = new HashSet<ObjectKey>();
+        var untriedImages = new HashMap<ObjectKey, String>();
         var workloads = new HashMap<ResourceKind, Set<ObjectKey>>();
         var heldBack = new HashMap<ObjectKey, PlanEntry>();
         Plan.open(done.plan()).entries((entry, _) -> {
             if (entry.isHeldBack() && !force) {
                 unsafe.add(entry.target());
             }
+            entry.consequences().stream()
+                    .filter(consequence -> consequence.type() == ConsequenceType.NEWER_TEMPLATE && !force)
+                    .forEach(consequence -> untriedImages.put(entry.target(), consequence.detail()));
             if (entry.isLeftForStart()) {
                 heldBack.put(entry.target(), entry);
             } else if (WorkloadSuspension.canStop(entry.kind().groupKind()) && entry.action() != Action.DELETE) {
@@ -96,7 +102,7 @@ final class StoppedObjects {
         var remaining = new LongAdder();
         write(start, start.objectsToStart(), file -> {
             BiConsumer<ObjectKey, JsonNode> out = (key, object) -> {
-                if (unsafe.contains(key)) {
+                if (unsafe.contains(key) || PodTemplates.images(object).equals(untriedImages.get(key))) {
                     remaining.increment();
                 } else {
                     file.accept(object);

@@ -84,6 +84,7 @@ public enum RestoreMessage implements Message, Coded {
     RUNNING_REVISION_LOST("running-revision-lost", Warning.Outcome.NOTED),
     RUNNING_REVISION_NOT_SET("running-revision-not-set", Warning.Outcome.NOTED),
     PAUSED_WITHOUT_PODS("paused-without-pods", Warning.Outcome.NOTED),
+    PAUSED_LOSES_PODS("paused-loses-pods", Warning.Outcome.HELD_BACK),
     FINISHED_RESOURCES("finished-resources", Warning.Outcome.PUT_RIGHT),
     SOURCE_TERMINATING("source-terminating", Warning.Outcome.HELD_BACK),
     STATUS_DROPPED("status-dropped", Warning.Outcome.NOTED),

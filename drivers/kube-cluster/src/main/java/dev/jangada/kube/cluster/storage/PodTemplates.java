@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the Pod template of a workload, and the PVCs that its Pods mount. */
@@ -54,6 +55,15 @@ public final class PodTemplates {
 
     private static boolean isPod(JsonNode workload) {
         return !workload.path("spec").has("template") && !workload.path("spec").has("jobTemplate");
+    }
+
+    /** The images of its containers, separated by commas. */
+    public static String images(JsonNode workload) {
+        return of(workload)
+                .at("/spec/containers")
+                .valueStream()
+                .map(container -> container.path("image").asText())
+                .collect(Collectors.joining(", "));
     }
 
     /** The names of the {@link #claims}. */

@@ -75,6 +75,7 @@ public enum ConsequenceType implements Warning {
     OPERATOR_ACTS("operator-acts", Category.STARTS, Handling.NOTED),
     HELD_STOPPED("held-stopped", Category.HELD_BACK, Handling.STOP),
     HELD_OMITTED("held-omitted", Category.HELD_BACK, Handling.OMIT),
+    NEWER_TEMPLATE("newer-template", Category.HELD_BACK, Handling.STOP),
     STOPPED("stopped", Category.HELD_BACK, Handling.NOTED),
     CREATED_AT_START("created-at-start", Category.HELD_BACK, Handling.PUT_RIGHT),
     BACKEND_MISSING("backend-missing", Category.HELD_BACK, Handling.INCOMPLETE),

@@ -424,11 +424,12 @@ final class KindPlanner {
         if (missingOwner) {
             context.findings().addMissingOwner();
         }
+        List<Consequence> atStart = List.of();
         if (draft.action() == Action.CREATE
                 || draft.updateStrategy()
                         .filter(UpdateStrategy.RECREATE::equals)
                         .isPresent()) {
-            context.objects().notes().onCreate(kind, source, desired);
+            atStart = context.objects().notes().onCreate(kind, source, desired);
         } else {
             context.objects().notes().onChange(source, desired);
         }
@@ -437,6 +438,7 @@ final class KindPlanner {
         PlanEntry analyzed = context.consequences().analyze(builder.build(), current, tree, Optional.of(source));
         PlanEntry entry = context.data()
                 .withWarning(source, prepared.withDangers(analyzed))
+                .with(atStart)
                 .with(prepared.adjustments());
         finish(
                 to,

@@ -5,6 +5,9 @@ import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.consequence.Consequence;
+import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
+import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
@@ -62,15 +65,17 @@ public final class ObjectNotes {
      *
      * @param original the object as the source has it
      * @param desired the object as it will be written
+     * @return what keeps it from being started later
      */
-    public void onCreate(ResourceKind kind, KubeObject original, KubeObject desired) {
+    public List<Consequence> onCreate(ResourceKind kind, KubeObject original, KubeObject desired) {
         if (NeededStatus.isCustom(kind.groupKind())) {
             if (!kindsWithoutStatus.contains(kind.resourceName()) && losesStatus(kind, original)) {
                 kindsWithoutStatus.add(kind.resourceName());
             }
         } else if (kind.group().equals("apps")) {
-            noteRollout(original, desired);
+            return noteRollout(original, desired);
         }
+        return List.of();
     }
 
     private boolean losesStatus(ResourceKind kind, KubeObject original) {
@@ -83,7 +88,7 @@ public final class ObjectNotes {
                 && objects.hasStatusSubresource(original);
     }
 
-    private void noteRollout(KubeObject original, KubeObject desired) {
+    private List<Consequence> noteRollout(KubeObject original, KubeObject desired) {
         List<RunningRevisions.Revision> revisions = RunningRevisions.of(source, original);
         String images = RestoreHints.olderImages(revisions);
         JsonNode spec = desired.tree().path("spec");
@@ -95,9 +100,18 @@ public final class ObjectNotes {
             add(
                     lost ? RestoreMessage.RUNNING_REVISION_LOST : RestoreMessage.RUNNING_REVISION_KEPT,
                     desired.key() + " (" + images + ")");
+            if (lost && options.holdsBack()) {
+                return List.of(new Consequence(
+                        ConsequenceType.NEWER_TEMPLATE, desired.key(), PodTemplates.images(desired.tree())));
+            }
         } else if (paused && revisions.isEmpty()) {
-            add(RestoreMessage.PAUSED_WITHOUT_PODS, desired.key().toString());
+            boolean losesPods = original.tree().at("/status/replicas").asInt() > 0
+                    && spec.path("replicas").asInt(1) > 0;
+            add(
+                    losesPods ? RestoreMessage.PAUSED_LOSES_PODS : RestoreMessage.PAUSED_WITHOUT_PODS,
+                    desired.key().toString());
         }
+        return List.of();
     }
 
     /** Looks at an object that the plan updates in place. Its controller continues from the Pods that the target has. */
