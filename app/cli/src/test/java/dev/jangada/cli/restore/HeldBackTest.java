@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** With default options, a restore starts nothing in a state that is known to be wrong. Real API servers, without kubelets. */
 @Standalone
@@ -261,6 +263,30 @@ class HeldBackTest {
         kubectl(production, "delete deploy/web -n shop");
 
         assertThat(exits(3, RESTORE)).containsIgnoringWhitespaces("kubectl rollout resume");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"new, new, 3, 2 0", "new, old, 0, 2 1", "old, new, 0, 2 1"})
+    void aNodeOfTheSameNameMayLackTheDirectory(String machine, String system, int code, String replicas)
+            throws IOException {
+        String node = """
+                {apiVersion: v1, kind: Node, metadata: {name: node1}, status: {nodeInfo: {machineID: %s, systemUUID: %s}}}""";
+        create(node.formatted("old", "old"));
+        create(DATABASE.replace(
+                "csi: {driver: disks.example.org, volumeHandle: production}",
+                "hostPath: {path: /data/db, type: DirectoryOrCreate}"));
+        exits(0, "backup create");
+        try (ControlPlane other = ControlPlane.start()) {
+            TwoClusterKubeconfig.write(home.resolve(".kube/config"), production, other);
+            kubectl(
+                    other,
+                    "create -f "
+                            + Files.writeString(home.resolve("node.yaml"), "---\n" + node.formatted(machine, system)));
+
+            exits(code, RESTORE + "--to live:target");
+
+            assertThat(kubectl(other, REPLICAS)).isEqualTo(replicas);
+        }
     }
 
     private static String idToForce(String report) {

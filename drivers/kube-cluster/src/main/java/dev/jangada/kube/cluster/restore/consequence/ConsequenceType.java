@@ -24,6 +24,7 @@ public enum ConsequenceType implements Warning {
     VOLUME_DATA_GONE("volume-data-gone", Category.DATA_LOSS, Handling.STOP),
     VOLUME_DATA_ARCHIVED("volume-data-archived", Category.DATA_LOSS, Handling.STOP),
     VOLUME_DATA_BAD("volume-data-bad", Category.DATA_LOSS, Handling.STOP),
+    VOLUME_ON_OTHER_MACHINE("volume-on-other-machine", Category.DATA_LOSS, Handling.STOP),
     VOLUME_DATA_ELSEWHERE("volume-data-elsewhere", Category.DATA_LOSS, Handling.NOTED),
     DEPENDENT_DELETED("dependent-deleted", Category.DATA_LOSS, Handling.NOTED),
     CONTENTS_DELETED("contents-deleted", Category.DATA_LOSS, Handling.CONFIRM),

@@ -435,7 +435,7 @@ final class DataRules {
     }
 
     /** What the user must know if a PVC gets its former volume, and nothing mounts that before. */
-    private static Optional<Consequence> rebinding(Claim claim) {
+    private Optional<Consequence> rebinding(Claim claim) {
         FormerVolume former = claim.former();
         if (former.fate() == FormerVolume.Fate.TAKEN
                 || !List.of("", former.name()).contains(claim.bound())) {
@@ -443,6 +443,11 @@ final class DataRules {
         }
         if (!former.hasNode()) {
             return warning(ConsequenceType.VOLUME_WITHOUT_NODE, claim.key(), former.name());
+        }
+        if (former.fate() == FormerVolume.Fate.RESTORABLE
+                && former.isDirectoryOnNode()
+                && nodes.areOtherMachines(former.tree(), objects)) {
+            return warning(ConsequenceType.VOLUME_ON_OTHER_MACHINE, claim.key(), former.whereabouts());
         }
         return former.fate() == FormerVolume.Fate.RESTORABLE
                         || (claim.files().isPresent()

@@ -9,16 +9,23 @@ import dev.jangada.kube.cluster.restore.source.SourceObjects;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.cluster.storage.NodeAffinity;
 import dev.jangada.kube.model.KubeObject;
+import dev.jangada.kube.model.ObjectKey;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Whether the target still has the nodes that its volumes are tied to. Lists the nodes once, when needed. Thread-safe. */
 final class VolumeNodes {
+    private static final String MACHINE = "/status/nodeInfo";
+
     private final RestoreTarget target;
     private final Function<KubeObject, JsonNode> labelsOf;
     private final Map<String, JsonNode> labels = new HashMap<>();
+    private final Map<String, JsonNode> machines = new HashMap<>();
     private boolean isRead;
     private boolean isKnown = true;
 
@@ -70,11 +77,38 @@ final class VolumeNodes {
                         .anyMatch(node -> NodeAffinity.allows(volume, node.getKey(), node.getValue()));
     }
 
+    /** Whether each node that can mount a volume is known to be another machine than the node of that name in the source. */
+    synchronized boolean areOtherMachines(JsonNode volume, SourceObjects source) {
+        read();
+        List<String> names = labels.entrySet().stream()
+                .filter(node ->
+                        !NodeAffinity.isRequired(volume) || NodeAffinity.allows(volume, node.getKey(), node.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        return !names.isEmpty()
+                && names.stream()
+                        .allMatch(name -> source.get(new ObjectKey(RestoredKinds.NODE, "", name))
+                                .filter(node ->
+                                        differ(node.tree().at(MACHINE), Objects.requireNonNull(machines.get(name))))
+                                .isPresent());
+    }
+
+    /** A new installation changes only the machine ID, and a disk that is moved or cloned only the system's UUID. */
+    private static boolean differ(JsonNode one, JsonNode other) {
+        return Stream.of("machineID", "systemUUID").allMatch(field -> {
+            String id = one.path(field).asText();
+            String otherId = other.path(field).asText();
+            return !id.isEmpty() && !otherId.isEmpty() && !id.equalsIgnoreCase(otherId);
+        });
+    }
+
     private void read() {
         if (!isRead) {
             isRead = true;
-            isKnown = TargetInventory.readAll(
-                    target.source(), RestoredKinds.NODE, node -> labels.put(node.name(), labelsOf.apply(node)));
+            isKnown = TargetInventory.readAll(target.source(), RestoredKinds.NODE, node -> {
+                labels.put(node.name(), labelsOf.apply(node));
+                machines.put(node.name(), node.tree().at(MACHINE));
+            });
         }
     }
 }
