@@ -102,11 +102,12 @@ final class OverwriteDraft {
             }
         }
         note(RestoreMessage.DATA_SET_INCOMPLETE, all.stream().filter(pvc -> !stored.contains(pvc)));
-        note(
-                RestoreMessage.DATA_SET_NOT_BOUND,
-                read.stream()
-                        .filter(pvc -> !pvcs.all().contains(pvc)
-                                && (set instanceof VolumeSet.OfNamespace || pvcs.isMountedWith(pvc, stored))));
+        List<String> unbound = read.stream()
+                .filter(pvc -> !pvcs.all().contains(pvc)
+                        && (set instanceof VolumeSet.OfNamespace || pvcs.isMountedWith(pvc, stored)))
+                .toList();
+        note(RestoreMessage.DATA_SET_LACKS_PVC, unbound.stream().filter(pvcs::isNeeded));
+        note(RestoreMessage.DATA_SET_NOT_BOUND, unbound.stream().filter(pvc -> !pvcs.isNeeded(pvc)));
         return stored;
     }
 

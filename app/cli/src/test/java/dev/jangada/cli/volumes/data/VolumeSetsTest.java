@@ -73,6 +73,7 @@ class VolumeSetsTest {
         objects.add(WORKLOAD.formatted("StatefulSet", "db-read", "other", TEMPLATE, "cache"));
         objects.add(WORKLOAD.formatted("Deployment", "web", "store", "", "uploads"));
         objects.add(WORKLOAD.formatted("StatefulSet", "web", "other", "", "pages"));
+        objects.add(WORKLOAD.formatted("Deployment", "waiting", "other", "", "deleted"));
         objects.forEach(object -> cluster.apply(BackupFixture.json(object)));
         stored = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
         stored.fixture().init();
@@ -428,6 +429,13 @@ class VolumeSetsTest {
         CliResult refused = restore.apply("fixed --yes");
         assertThat(refused.code()).as(refused.err()).isEqualTo(5);
         assertThat(refused.err()).containsIgnoringWhitespaces("argocd app set fixed", "--force");
+    }
+
+    @Test
+    void aSetIsIncompleteOnlyWithoutAPvcThatIsNeeded() {
+        assertThat(plan("latest", "--all -ojson").out())
+                .contains("data-set-lacks-pvc", "deleted or not bound: deleted.", "ephemeral: data-db-2.");
+        assertThat(plan("latest", "--workload=db -ojson").out()).doesNotContain("data-set-lacks-pvc");
     }
 
     private static String ofClass(String pvc, String namespace) {

@@ -114,6 +114,7 @@ public enum RestoreMessage implements Message, Coded {
     DATA_REPLICAS_WITHOUT_BACKUP("data-replicas-without-backup", Warning.Outcome.NOTED),
     DATA_SET_INCOMPLETE("data-set-incomplete", Warning.Outcome.HELD_BACK),
     DATA_SET_NOT_BOUND("data-set-not-bound", Warning.Outcome.NOTED),
+    DATA_SET_LACKS_PVC("data-set-lacks-pvc", Warning.Outcome.HELD_BACK),
     DATA_SET_APART("data-set-apart", Warning.Outcome.NOTED),
     DATA_BESIDE_SURVIVOR("data-beside-survivor", Warning.Outcome.HELD_BACK),
     DATA_WARNING("data-warning"),

@@ -48,10 +48,7 @@ public final class PvcSets {
     /** The workloads that have PVCs, without those that another workload has created. */
     public List<KubeObject> workloads() {
         return workloads.stream()
-                .filter(workload -> PodTemplates.controller(workload)
-                                .filter(owner -> PodTemplates.WORKLOADS.contains(owner.groupKind()))
-                                .isEmpty()
-                        && !of(workload).isEmpty())
+                .filter(workload -> isIndependent(workload) && !of(workload).isEmpty())
                 .toList();
     }
 
@@ -86,6 +83,22 @@ public final class PvcSets {
         return workloads().stream()
                 .anyMatch(workload ->
                         PodTemplates.mounts(workload.tree(), pvc) && !Collections.disjoint(of(workload), others));
+    }
+
+    /** Whether a workload cannot run all its replicas without a PVC, which need not exist. */
+    public boolean isNeeded(String pvc) {
+        return workloads.stream()
+                .filter(PvcSets::isIndependent)
+                .map(KubeObject::tree)
+                .anyMatch(workload -> !VolumeUsers.isFinishedJob(workload)
+                        && (PodTemplates.namedPvcs(workload).contains(pvc)
+                                || PodTemplates.belongsToReplica(workload, pvc)));
+    }
+
+    private static boolean isIndependent(KubeObject workload) {
+        return PodTemplates.controller(workload)
+                .filter(owner -> PodTemplates.WORKLOADS.contains(owner.groupKind()))
+                .isEmpty();
     }
 
     private List<String> names(Predicate<KubeObject> wanted) {
