@@ -290,7 +290,7 @@ final class VolumeRestoreFaultsTest {
             pages.await(confirm, "type the name of the PVC: a-files-0");
             assertThat(List.of(pages.read(restore), pages.read(confirm)))
                     .allSatisfy(page -> assertThat(page)
-                            .containsPattern("The data of one volume. Cluster: \\S+ Source: (the )?backup")
+                            .containsPattern("The data of volumes. Cluster: \\S+ Source: (the )?backup")
                             .doesNotContain("All namespaces", "--from live"));
             assertThatThrownBy(() -> pages.submit(confirm, confirm, "confirm=yes"))
                     .hasMessageContaining("Nothing was changed");
