@@ -56,7 +56,9 @@ class HoldsInBrowserTest {
             assertThat(tab.heading()).contains("partial");
             assertThat(tab.text())
                     .contains(
-                            "less than a tenth", "jangada backup create --accept shop/db", "Why kept: daily; weekly; ");
+                            "less than a tenth",
+                            "jangada backup create --accept shop/db",
+                            "Why kept: last, within 48h; daily; weekly; ");
 
             Looks.inBothLanguages(tab, server.address() + "/backups/remove?", "remove-with-hold");
             assertThat(tab.text()).contains("shop/db, 2 backups", "held: less than a tenth");
