@@ -60,6 +60,8 @@ class EmailTest {
     private static ServerSetup setup() {
         var setup = new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP);
         setup.setServerStartupTimeout(Duration.ofMinutes(1).toMillis());
+        // The gateway offers STARTTLS, with the certificates of each test.
+        setup.setStartTlsEnabled(false);
         return setup;
     }
 
