@@ -9,6 +9,7 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -49,13 +50,35 @@ public final class ResourceModifiers implements Transform {
         return new ResourceModifiers(file, RulesFile.read(file, text), kinds);
     }
 
-    /** Warnings about rules that match no kind, probably because of a spelling mistake. */
+    /**
+     * Warnings about rules that match no kind. One file may serve clusters with different kinds.
+     *
+     * @throws Problem if such a rule evidently means a kind of the source, whose objects would be restored unchanged
+     */
     public List<Problem> withoutKind(KindCatalog catalog) {
         Set<String> resources = resources(catalog);
-        return rules.stream()
-                .filter(rule -> !isForOneOf(rule, resources))
+        List<ModifierRule> idle =
+                rules.stream().filter(rule -> !isForOneOf(rule, resources)).toList();
+        for (ModifierRule rule : idle) {
+            for (ResourceKind kind : catalog.all()) {
+                if (isForOneOf(rule, otherSpellings(kind))) {
+                    throw new Problem(
+                            ExitCode.USAGE, TransformMessage.RULE_MISSPELLED, file, rule.number(), kind.resourceName());
+                }
+            }
+        }
+        return idle.stream()
                 .map(rule -> new Problem(ExitCode.USAGE, TransformMessage.RULE_WITHOUT_KIND, file, rule.number()))
                 .toList();
+    }
+
+    /** The names that kubectl accepts too. */
+    private static Set<String> otherSpellings(ResourceKind kind) {
+        return Stream.concat(
+                        Stream.of(kind.plural(), kind.kind(), kind.kind().toLowerCase(Locale.ROOT)),
+                        kind.shortNames().stream())
+                .flatMap(name -> Stream.of(name, name + "." + kind.group()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Warnings about rules that matched no object. */

@@ -9,6 +9,7 @@ enum TransformMessage implements Message {
     OPERATION_AT,
     RULE_FAILED,
     RULE_WITHOUT_KIND,
+    RULE_MISSPELLED,
     RULE_WITHOUT_OBJECT,
     NAMESPACE_NOT_THERE,
     NODE_NOT_THERE,

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** After the examples of Velero's page "Restore Resource Modifiers" and the tests in its internal/resourcemodifiers. */
 class ResourceModifiersTest {
@@ -295,6 +296,18 @@ class ResourceModifiersTest {
                 .singleElement()
                 .satisfies(
                         problem -> assertThat(problem).hasMessageStartingWith("rules.yaml, rule 2, matches no kind"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deployments", "deployment", "Deployment.apps"})
+    void refusesARuleThatMisspellsAKind(String name) {
+        var rules = rules("""
+                version: v1
+                resourceModifierRules:
+                - conditions: {groupResource: %s}
+                  patches: [{operation: remove, path: /spec}]
+                """.formatted(name));
+        assertThatThrownBy(() -> rules.withoutKind(KINDS)).hasMessageContaining("Write \"deployments.apps\"");
     }
 
     /** A misspelt name or namespace would otherwise bring objects back unchanged, without a word. */
