@@ -75,11 +75,6 @@ record RestoreRun(
             ObjectSource source = draft.source();
             Selection selection = objects.limit(
                     selected.selection(jangada.globals().namespaces(), source), source, draft.namespace());
-            if (!objects.words().isEmpty()
-                    && selection.kinds().stream()
-                            .allMatch(kind -> kind.toString().equals("namespaces"))) {
-                jangada.terminal().warn(RestoreCommandMessage.RESTORE_ONLY_NAMESPACE_OBJECT);
-            }
             RestoreOptions options = sources.withinPermissions(
                     source, draft.target(), planOptions.options(selection, source, draft.namespace()));
             // The plan refuses selected namespaces that the source lacks.

@@ -289,6 +289,18 @@ class HeldBackTest {
         }
     }
 
+    @Test
+    void anEmptyNamespaceIsNoSuccess() throws IOException {
+        exits(0, "backup create");
+        String restore = "restore namespace/shop --from backup:latest --yes";
+        assertThat(exits(0, restore)).containsIgnoringWhitespaces("use -n NAME");
+        try (ControlPlane other = ControlPlane.start(options -> options.withoutControllerManager())) {
+            TwoClusterKubeconfig.write(home.resolve(".kube/config"), production, other);
+
+            assertThat(exits(3, restore + " --to live:target")).containsIgnoringWhitespaces("use -n NAME");
+        }
+    }
+
     private static String idToForce(String report) {
         assertThat(report).containsPattern("jangada restore start \\S+ .*--force");
         return report.replaceFirst("(?s).*jangada restore start (\\S+) .*--force.*", "$1");

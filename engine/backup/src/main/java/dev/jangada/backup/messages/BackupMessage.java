@@ -13,7 +13,6 @@ public enum BackupMessage implements Message {
     LATEST_NOT_MISDATED,
     ONLY_MISDATED,
     CLOCK_BEHIND,
-    HOLDS_SELECTION,
     BACKUP_NOT_FOUND,
     BACKUP_AMBIGUOUS,
     BAD_TAG,

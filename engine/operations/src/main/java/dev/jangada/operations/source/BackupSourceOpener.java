@@ -4,7 +4,6 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.format.UidTag;
-import dev.jangada.backup.messages.BackupMessage;
 import dev.jangada.backup.moment.IntactBase;
 import dev.jangada.backup.moment.Moment;
 import dev.jangada.backup.moment.MomentSource;
@@ -104,7 +103,7 @@ final class BackupSourceOpener {
     /** Of a backup of a selection, a missing object does not mean that there was none. */
     private void warnIfLimited(Backup backup, BackupManifest manifest) {
         if (manifest.isSelection()) {
-            notices.warn(BackupMessage.HOLDS_SELECTION, backup.sourceName(), hints.options(manifest.selection()));
+            notices.warn(SourceWarning.HOLDS_SELECTION, backup.sourceName(), hints.options(manifest.selection()));
         }
     }
 
@@ -171,7 +170,7 @@ final class BackupSourceOpener {
                 .filter(backup -> covers(backups, backup, namespaces))
                 .findFirst()
                 .ifPresent(newer -> notices.warn(
-                        SourceMessage.NEWER_BACKUP_OF_NAMESPACES, String.join(", ", namespaces), newer.sourceName()));
+                        SourceWarning.NEWER_BACKUP_OF_NAMESPACES, String.join(", ", namespaces), newer.sourceName()));
     }
 
     private static boolean covers(Backups backups, Backup backup, List<String> namespaces) {
@@ -190,7 +189,7 @@ final class BackupSourceOpener {
     private void warnIfPartial(Backup backup) {
         if (!backup.complete()) {
             notices.warn(
-                    SourceMessage.BACKUP_INCOMPLETE,
+                    SourceWarning.BACKUP_INCOMPLETE,
                     backup.sourceName(),
                     hints.command("jangada", "backup", "show", backup.id().brief()));
         }

@@ -220,7 +220,7 @@ public record SourceVolumes(
         if (!inherited.isEmpty() && repository.record().losses().isRecordLost()) {
             warnings.add(new Problem(
                     ExitCode.DONE,
-                    SourceMessage.VOLUME_DATA_MAY_BE_OLDER,
+                    SourceWarning.VOLUME_DATA_MAY_BE_OLDER,
                     repository.location(),
                     MissingVolumes.some(inherited)));
         }

@@ -11,7 +11,12 @@ public enum SourceWarning implements Warning {
     VOLUME_DATA_HELD(Outcome.HELD_BACK),
     VOLUME_DATA_UNPROTECTED(Outcome.HELD_BACK),
     WORKLOAD_FAILED_DRILL(Outcome.HELD_BACK),
-    VOLUME_PACKS_MISSING(Outcome.HELD_BACK);
+    VOLUME_PACKS_MISSING(Outcome.HELD_BACK),
+    /** A gap in what is restored makes the restore incomplete. */
+    BACKUP_INCOMPLETE(Outcome.NOTED),
+    HOLDS_SELECTION(Outcome.NOTED),
+    NEWER_BACKUP_OF_NAMESPACES(Outcome.NOTED),
+    VOLUME_DATA_MAY_BE_OLDER(Outcome.NOTED);
 
     private final Outcome outcome;
 

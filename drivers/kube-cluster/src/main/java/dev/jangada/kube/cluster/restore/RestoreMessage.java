@@ -23,6 +23,8 @@ public enum RestoreMessage implements Message, Coded {
     SNAPSHOT_CONTENT_MISSING("snapshot-content-missing"),
     NEEDED("needed"),
     CLUSTER_SCOPE("cluster-scope", Warning.Outcome.NOTED),
+    ONLY_NAMESPACE("only-namespace", Warning.Outcome.NOTED),
+    EMPTY_NAMESPACE("empty-namespace", Warning.Outcome.HELD_BACK),
     FIELD_MANAGERS_UNKNOWN("field-managers-unknown", Warning.Outcome.NOTED),
     WITHOUT_NAMESPACE("without-namespace"),
     DESELECTED("deselected"),

@@ -3,6 +3,7 @@ package dev.jangada.kube.cluster.restore.plan;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.kube.cluster.client.ApiStatusException;
+import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.FingerprintKey;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanHeader;
@@ -393,6 +394,12 @@ public final class Planner {
         if (scope.onlyRequired() && options.release().isEmpty()) {
             notes.add(Reason.of(RestoreMessage.CLUSTER_SCOPE));
         }
+        if (namesOnlyNamespaces()) {
+            notes.add(Reason.of(
+                    writer.counts().getOrDefault(Action.CREATE, 0L) > 0
+                            ? RestoreMessage.EMPTY_NAMESPACE
+                            : RestoreMessage.ONLY_NAMESPACE));
+        }
         if (options.has(RestoreFlag.MANAGED_FIELDS) && !findings.hasManagedFields() && !verbatim) {
             notes.add(Reason.of(RestoreMessage.FIELD_MANAGERS_UNKNOWN));
         }
@@ -421,6 +428,13 @@ public final class Planner {
                         .map(gap -> gap.name() + ": " + gap.problem().getMessage())
                         .toList())
                 .build();
+    }
+
+    /** Whoever restores {@code namespace/NAME} probably means what is in it. */
+    private boolean namesOnlyNamespaces() {
+        Selection selection = options.selection();
+        return !selection.names().isEmpty()
+                && selection.kinds().stream().map(Glob::toString).toList().equals(List.of("namespaces"));
     }
 
     /** What could not be planned, because it could not be read from source or target. */
