@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.cli.CliResult;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Standalone;
+import dev.jangada.lab.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -298,6 +300,34 @@ class HeldBackTest {
             TwoClusterKubeconfig.write(home.resolve(".kube/config"), production, other);
 
             assertThat(exits(3, restore + " --to live:target")).containsIgnoringWhitespaces("use -n NAME");
+        }
+    }
+
+    @Test
+    void aSourceClusterThatCanStillDeleteTheDiskIsNoSuccess() throws IOException {
+        create(DATABASE);
+        exits(0, "backup create");
+        create("""
+                {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: frozen},
+                 spec: {validations: [{expression: "false"}], matchConstraints: {resourceRules: [
+                   {apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [persistentvolumes]}]}}}
+                ---
+                {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: frozen},
+                 spec: {policyName: frozen, validationActions: [Deny]}}""");
+        Wait.until(
+                Duration.ofMinutes(1),
+                () -> production
+                        .kubectl("label", "pv/disk", "a=b", "--dry-run=server")
+                        .stderr()
+                        .contains("frozen"),
+                () -> new IllegalStateException("the policy is not in force"));
+        try (ControlPlane other = ControlPlane.start()) {
+            TwoClusterKubeconfig.write(home.resolve(".kube/config"), production, other);
+
+            assertThat(exits(3, RESTORE + "--to live:target --force"))
+                    .containsIgnoringWhitespaces("can still delete the disks");
+
+            assertThat(kubectl(other, REPLICAS)).isEqualTo("2 1");
         }
     }
 

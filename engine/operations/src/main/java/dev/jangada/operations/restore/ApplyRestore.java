@@ -264,7 +264,7 @@ public final class ApplyRestore {
         var source = new RestoreSource(
                 cluster, restore, origin, data.map(DataSession::backups).orElse(List.of()));
         source.keep();
-        SourceClusterVolumes.retain(cluster, restore);
+        Optional<Problem> notRetained = SourceClusterVolumes.retain(cluster, restore);
         Instant begun = Instant.now();
         Optional<Problem> stopped = Optional.empty();
         RestoreReport report;
@@ -286,8 +286,11 @@ public final class ApplyRestore {
                 || (report.began().isPresent()
                         && stopped.get().exitCode() != ExitCode.REFUSED
                         && !Thread.currentThread().isInterrupted());
+        // The source cluster's refusal says nothing about the backup, so it is no part of the evidence.
+        Optional<Problem> shown = stopped.or(() -> notRetained);
+        stopped.flatMap(_ -> notRetained).ifPresent(cluster.notices()::warn);
         if (origin.isEmpty() || !hasOutcome) {
-            return new Result(report, took, stopped, false, Optional.empty());
+            return new Result(report, took, shown, false, Optional.empty());
         }
         try {
             new EvidenceStore(origin.get().repository())
@@ -302,9 +305,9 @@ public final class ApplyRestore {
                             remarks(report, stopped, begun)))
                     .lockLeftBehind()
                     .ifPresent(cluster.notices()::warn);
-            return new Result(report, took, stopped, true, Optional.empty());
+            return new Result(report, took, shown, true, Optional.empty());
         } catch (Problem notRecorded) {
-            return new Result(report, took, stopped, false, Optional.of(notRecorded));
+            return new Result(report, took, shown, false, Optional.of(notRecorded));
         }
     }
 

@@ -24,8 +24,12 @@ final class SourceClusterVolumes {
 
     private SourceClusterVolumes() {}
 
-    /** Precedes the writes of a plan. A test that only looks at its objects leaves the source as it is. */
-    static void retain(Cluster cluster, PlannedRestore restore) {
+    /**
+     * Precedes the writes of a plan. A test that only looks at its objects leaves the source as it is.
+     *
+     * @return present if that cluster answers, and refuses. The user has insisted already, so this only makes the restore incomplete
+     */
+    static Optional<Problem> retain(Cluster cluster, PlannedRestore restore) {
         Optional<Plan> started = restore.plan().header().notes().stream()
                 .filter(note -> note.message() == RestoreMessage.STARTS)
                 .map(note -> note.arguments().getFirst())
@@ -33,12 +37,13 @@ final class SourceClusterVolumes {
                 .map(id -> Plan.open(restore.restores().open(id).plan()))
                 .findFirst();
         RestoreOptions own = restore.plan().header().options();
-        started.or(() -> Optional.of(restore.plan()).filter(_ -> own.has(RestoreFlag.FORCE) && !own.stopsWorkloads()))
+        return started.or(() ->
+                        Optional.of(restore.plan()).filter(_ -> own.has(RestoreFlag.FORCE) && !own.stopsWorkloads()))
                 .filter(plan -> !plan.header().options().has(RestoreFlag.REHEARSAL))
-                .ifPresent(plan -> plan.header()
+                .flatMap(plan -> plan.header()
                         .sourceCluster()
                         .filter(uid -> !uid.equals(plan.header().target().uid()))
-                        .ifPresent(uid -> retain(cluster, uid, reattached(plan))));
+                        .flatMap(uid -> retain(cluster, uid, reattached(plan))));
     }
 
     private static List<String> reattached(Plan plan) {
@@ -51,12 +56,14 @@ final class SourceClusterVolumes {
         return names;
     }
 
-    private static void retain(Cluster cluster, String uid, List<String> volumes) {
+    private static Optional<Problem> retain(Cluster cluster, String uid, List<String> volumes) {
         if (volumes.isEmpty()) {
-            return;
+            return Optional.empty();
         }
+        boolean hasAnswered = false;
         try (LiveSource live = cluster.sources().openLive(SourceName.Live.CURRENT)) {
             if (ClusterIdentity.of(live).uid().equals(uid)) {
+                hasAnswered = true;
                 List<String> changed = volumes.stream()
                         .filter(new Application(live, List.of())::retainShared)
                         .toList();
@@ -65,15 +72,24 @@ final class SourceClusterVolumes {
                             .announce(new Problem(
                                     ExitCode.DONE, SourceClusterWarning.SOURCE_VOLUMES_RETAINED, listed(changed)));
                 }
-                return;
+                return Optional.empty();
             }
-        } catch (Problem unreachable) {
-            if (Interruption.caused(unreachable)) {
-                throw unreachable;
+        } catch (Problem problem) {
+            if (Interruption.caused(problem)) {
+                throw problem;
             }
-            cluster.notices().detail(unreachable);
+            if (hasAnswered) {
+                return Optional.of(new Problem(
+                        problem,
+                        ExitCode.INCOMPLETE,
+                        SourceClusterWarning.SOURCE_VOLUMES_REFUSED,
+                        listed(volumes),
+                        problem));
+            }
+            cluster.notices().detail(problem);
         }
         cluster.notices().warn(SourceClusterWarning.SOURCE_VOLUMES_UNKNOWN, listed(volumes));
+        return Optional.empty();
     }
 
     private static String listed(List<String> names) {
