@@ -3,21 +3,16 @@ package dev.jangada.cli.restore;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
-import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.problem.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code jangada restore undo}: undoes a restore, with a plan of its own. */
 @Command(name = "undo")
 final class RestoreUndoCommand extends EarlierRestoreCommand {
-
-    private static final Set<RestoreMessage> KEPT =
-            Set.of(RestoreMessage.CHANGED_SINCE, RestoreMessage.STILL_USED, RestoreMessage.USERS_UNKNOWN);
 
     /** Only needed to undo a restore that has overwritten volume data or Secrets. */
     @Mixin
@@ -48,6 +43,6 @@ final class RestoreUndoCommand extends EarlierRestoreCommand {
     private static boolean keepsObjects(RestoreRun undo) {
         return Files.exists(undo.folder().plan())
                 && RestoreReport.of(undo.folder()).failures().stream()
-                        .anyMatch(failure -> KEPT.contains(failure.reason().message()));
+                        .anyMatch(failure -> failure.reason().message().yieldsToForcedUndo());
     }
 }

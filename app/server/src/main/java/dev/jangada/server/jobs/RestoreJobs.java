@@ -117,9 +117,10 @@ public final class RestoreJobs {
      * Begins to plan that the data of an existing PVC is overwritten, after it is saved. The data and the log of a database are
      * planned together. Nothing is changed.
      *
+     * @param force whether to go on although a danger is known
      * @return the name of the restore
      */
-    public String planVolume(VolumeName pvc, String source) {
+    public String planVolume(VolumeName pvc, String source, boolean force) {
         RestoreFolder folder = restores.create();
         var restore = new RestoreVolume(
                 data.served().unattended(),
@@ -127,7 +128,7 @@ public final class RestoreJobs {
                 pvc.name(),
                 Optional.of(pvc.namespace()),
                 List.of(),
-                /* isForced= */ false);
+                force);
         start(
                 folder,
                 true,
@@ -139,22 +140,17 @@ public final class RestoreJobs {
     /**
      * Begins to plan the undo of a restore. Nothing is changed.
      *
+     * @param force whether to take objects too that have changed since, or are in use
      * @return the name of the undo, which is a restore too
      * @throws Problem if there is no such restore
      */
-    public String planUndo(String id) {
+    public String planUndo(String id, boolean force) {
         RestoreFolder done = requireFolder(id);
         RestoreFolder folder = restores.create();
         start(
                 folder,
                 true,
-                job -> PlannedRestore.undo(
-                                data.sources(),
-                                restores,
-                                done,
-                                SourceName.Live.CURRENT,
-                                /* force= */ false,
-                                () -> folder)
+                job -> PlannedRestore.undo(data.sources(), restores, done, SourceName.Live.CURRENT, force, () -> folder)
                         .close());
         return folder.id();
     }

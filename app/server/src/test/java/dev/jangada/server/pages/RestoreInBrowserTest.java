@@ -215,6 +215,29 @@ class RestoreInBrowserTest {
     }
 
     @Test
+    void anUndoThatKeepsAChangedObjectCanBePlannedAgainWithForce() throws IOException {
+        install("ledger-undone");
+        tab.open(server.address() + "/backups/create?lang=en");
+        click("Back up production now");
+        tab.await("was created");
+        cluster.kubectl("delete", "cm/banner", "-n", "ledger-undone").orFail();
+        tab.open(server.address() + "/restore?namespace=ledger-undone");
+        tab.awaitFinished();
+        click("Create plan");
+        click("Continue to confirm");
+        click("In production: create 1");
+        cluster.kubectl("patch", "cm/banner", "-n", "ledger-undone", "-p={\"data\":{\"text\":\"new\"}}")
+                .orFail();
+        click("Plan undo");
+        assertThat(tab.heading()).doesNotContain("delete");
+
+        click("Plan again regardless of the dangers");
+
+        assertThat(tab.heading()).isEqualTo("Plan: delete 1");
+        assertThat(tab.text()).contains("holds nothing back").doesNotContain("regardless of the dangers");
+    }
+
+    @Test
     void deselectedObjectsStayOutAndNoStatefulSetStartsWithoutItsPvc() throws IOException {
         planCopy("ledger-part", "");
         deselect("/banner");

@@ -268,7 +268,7 @@ class VolumeSetsTest {
         own.fixture().init();
         String both = own.backUp(
                 Instant.now().minus(Duration.ofHours(2)), List.of("ledger/" + data, "ledger/" + log), List.of());
-        var _ = own.backUp(Instant.now().minus(Duration.ofHours(1)), List.of("ledger/" + data), List.of());
+        String onlyData = own.backUp(Instant.now().minus(Duration.ofHours(1)), List.of("ledger/" + data), List.of());
         cluster.kubectl(
                 "wait", "pvc", "--all", "-n", "ledger", "--for=jsonpath={.status.phase}=Bound", "--timeout=120s");
         Function<String, CliResult> plan =
@@ -293,6 +293,10 @@ class VolumeSetsTest {
         try (RunningPages pages = own.fixture().serve()) {
             String volume = "/volumes?name=ledger%2F" + log;
             pages.await(pages.submit(volume, volume, "from=backup:" + both), "Plan: change 2", data, log);
+            String newest = "from=backup:" + onlyData;
+            String other = "/volumes?name=ledger%2F" + data;
+            pages.await(pages.submit(other, other, newest), "is known to be bad");
+            pages.await(pages.submit(other, other, newest + "&force=1"), "Plan: change 2", "its log does not fit");
         }
     }
 

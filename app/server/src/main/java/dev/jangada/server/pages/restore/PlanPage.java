@@ -12,6 +12,7 @@ import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.PlannedChange;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.ReducedPlan;
+import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.UpdateStrategy;
@@ -147,8 +148,22 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
     }
 
     private static boolean offersForce(PlanHeader header, PlanContents contents) {
+        if (undone(header).isPresent()) {
+            return !header.options().has(RestoreFlag.FORCE)
+                    && contents.of(Action.CANNOT).stream()
+                            .flatMap(one -> one.entry().reason().stream())
+                            .anyMatch(reason -> reason.message().yieldsToForcedUndo());
+        }
         return RestoreChoice.of(header).filter(choice -> !choice.isForced()).isPresent()
                 && avoidsDanger(header, contents);
+    }
+
+    /** The name of the restore that a plan undoes. */
+    private static Optional<String> undone(PlanHeader header) {
+        return header.notes().stream()
+                .filter(note -> note.message() == RestoreMessage.UNDOES)
+                .map(note -> note.arguments().getFirst())
+                .findFirst();
     }
 
     /** Whether {@code --force} would do more. */
@@ -354,6 +369,10 @@ record PlanPage(ClusterData data, RestoreJobs jobs) {
             }
         });
         String button = form.field(NEXT);
+        Optional<String> undone = undone(plan.header());
+        if (button.equals(FORCE) && undone.isPresent()) {
+            return RestoreAddress.of(jobs.planUndo(undone.get(), true));
+        }
         Optional<RestoreChoice> other = RestoreChoice.of(plan.header()).flatMap(choice -> alternative(choice, button));
         if (other.isPresent()) {
             unticked.addAll(ReducedPlan.deselected(plan));

@@ -121,7 +121,7 @@ public final class RestorePages implements PageHandler, FormHandler {
             case RestoreAddress.SELECT ->
                 Optional.of(new FormAnswer.GoTo(plan.select(id, form, context.may(Role.RESTORE))));
             // A plan of its own, which asks again before it changes anything.
-            case RestoreAddress.UNDO -> Optional.of(new FormAnswer.GoTo(RestoreAddress.of(jobs.planUndo(id))));
+            case RestoreAddress.UNDO -> Optional.of(new FormAnswer.GoTo(RestoreAddress.of(jobs.planUndo(id, false))));
             case RestoreAddress.START -> Optional.of(new FormAnswer.GoTo(RestoreAddress.of(jobs.planStart(id, false))));
             case RestoreAddress.FORCE_START ->
                 Optional.of(new FormAnswer.GoTo(RestoreAddress.of(jobs.planStart(id, true))));

@@ -106,7 +106,8 @@ record VolumePage(ClusterData data, VolumeInventory.Volume volume) {
                                         "select#" + VolumesPage.SOURCE_FIELD,
                                         attr("name", VolumesPage.SOURCE_FIELD),
                                         options)),
-                        p(tag("button.main", VolumesPageMessage.PLAN_RESTORE))));
+                        p(tag("button.main", VolumesPageMessage.PLAN_RESTORE))),
+                Forms.checkbox(VolumesPage.FORCE_FIELD, false, VolumesPageMessage.PLAN_REGARDLESS));
     }
 
     private Html restore(PageContext context, VolumeInventory.Copy copy) {

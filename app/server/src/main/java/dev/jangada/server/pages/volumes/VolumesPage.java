@@ -44,6 +44,7 @@ import java.util.Optional;
 /** All PVCs of the cluster with the state of their backups, worst first. */
 public record VolumesPage(ClusterData data, RestoreJobs restores) implements PageHandler, FormHandler {
     static final String SOURCE_FIELD = "from";
+    static final String FORCE_FIELD = "force";
 
     private static final String NAME_PARAMETER = "name";
     private static final Duration INVENTORY_TTL = Duration.ofSeconds(30);
@@ -113,7 +114,10 @@ public record VolumesPage(ClusterData data, RestoreJobs restores) implements Pag
                 .filter(volume ->
                         volume.copies().stream().anyMatch(copy -> copy.source().equals(source)))
                 .findFirst()
-                .map(volume -> new FormAnswer.GoTo(Address.of("restore", restores.planVolume(volume.name(), source))));
+                .map(volume -> new FormAnswer.GoTo(Address.of(
+                        "restore",
+                        restores.planVolume(
+                                volume.name(), source, !form.field(FORCE_FIELD).isEmpty()))));
     }
 
     private static long unprotected(VolumeInventory inventory) {

@@ -70,5 +70,6 @@ enum VolumesPageMessage implements Message {
     STATE_UNPROTECTED,
     RESTORE_UNPROTECTED,
     WHICH_COPY,
-    PLAN_RESTORE
+    PLAN_RESTORE,
+    PLAN_REGARDLESS
 }

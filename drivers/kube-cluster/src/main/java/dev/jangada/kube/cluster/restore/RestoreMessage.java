@@ -273,6 +273,11 @@ public enum RestoreMessage implements Message, Coded {
         };
     }
 
+    /** Whether an undo leaves an object with this reason as it is, unless the user insists. */
+    public boolean yieldsToForcedUndo() {
+        return this == CHANGED_SINCE || this == STILL_USED || this == USERS_UNKNOWN;
+    }
+
     /** Whether a note is about a database dump. Its arguments are the dump and a command, with which the sentence ends. */
     public boolean isAboutDump() {
         return this == DATA_DUMP || this == DATA_DUMP_WITHOUT_CLIENT;
