@@ -2,16 +2,19 @@ package dev.jangada.volumes.restore;
 
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
+import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Warning;
 import dev.jangada.repository.format.NodeType;
 import dev.jangada.volumes.database.DatabaseServer;
+import dev.jangada.volumes.database.LiveCopies;
 import dev.jangada.volumes.database.Postgresql;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
+import dev.jangada.volumes.store.VolumeRecord;
 import dev.jangada.volumes.store.VolumeStore;
 import dev.jangada.volumes.store.VolumeSummary;
 import java.io.IOException;
@@ -47,12 +50,24 @@ public final class UnfitCopies {
 
     /** The servers whose log can be on a volume of its own. */
     private static final List<Layout> LAYOUTS = List.of(
-            new Layout(DatabaseKind.POSTGRESQL, "PG_VERSION", "archive_status"),
-            new Layout(DatabaseKind.MYSQL, "ibdata1|mysql[.]ibd", "ib_logfile0|#ib_redo[0-9]+"),
-            new Layout(DatabaseKind.MONGODB, "WiredTiger", "WiredTigerLog[.][0-9]+"));
+            new Layout(DatabaseKind.POSTGRESQL, "PG_VERSION", "archive_status", List.of("pg_wal/archive_status")),
+            new Layout(
+                    DatabaseKind.MYSQL,
+                    "ibdata1|mysql[.]ibd",
+                    "ib_logfile0|#ib_redo[0-9]+",
+                    List.of("ib_logfile0", "#innodb_redo/#ib_redo1")),
+            new Layout(
+                    DatabaseKind.MONGODB,
+                    "WiredTiger",
+                    "WiredTigerLog[.][0-9]+",
+                    List.of("journal/WiredTigerLog.0000000001")));
 
-    /** The names of files that show the data and the log of a server. */
-    private record Layout(DatabaseKind kind, String data, String log) {}
+    /**
+     * The names of files that show the data and the log of a server.
+     *
+     * @param usualLogs where the log is in the data directory, unless it has its own volume
+     */
+    private record Layout(DatabaseKind kind, String data, String log, List<String> usualLogs) {}
 
     /**
      * One of the restored volumes.
@@ -143,6 +158,10 @@ public final class UnfitCopies {
     /** All findings for volumes that are restored at once. */
     public static List<Finding> find(VolumeStore store, Collection<VolumeBackup> backups) {
         var findings = new ArrayList<Finding>();
+        backups.stream()
+                .filter(backup -> lacksExcludedLog(store, backup))
+                .forEach(backup -> findings.add(
+                        new Finding(VolumeRestoreWarning.LOG_WAS_EXCLUDED, new TreeSet<>(Set.of(backup.name())))));
         for (List<VolumeBackup> namespace : backups.stream()
                 .filter(VolumeBackup::hasFiles)
                 .collect(Collectors.groupingBy(backup -> backup.name().namespace(), TreeMap::new, Collectors.toList()))
@@ -187,6 +206,31 @@ public final class UnfitCopies {
         return layout(backup)
                 .filter(layout -> !has(store, backup, layout.data) && has(store, backup, layout.log))
                 .isPresent();
+    }
+
+    /** Release 1.2.0 did not mark such a backup as unprotected. One with excluded paths has a warning, which spares the others a read. */
+    private static boolean lacksExcludedLog(VolumeStore store, VolumeBackup backup) {
+        Layout layout = layout(backup).orElse(null);
+        if (layout == null
+                || !backup.hasFiles()
+                || backup.warnings() == 0
+                || backup.summary().isUnprotected()) {
+            return false;
+        }
+        try {
+            VolumeRecord record = store.record(backup);
+            return !record.excluded().isEmpty()
+                    && record.claim()
+                            .filter(claim -> LiveCopies.areAccepted(claim, List.of()))
+                            .isEmpty()
+                    && !has(store, backup, layout.log)
+                    && locate(store, backup, layout.data).stream()
+                            .map(file -> file.substring(1, file.lastIndexOf('/') + 1))
+                            .flatMap(directory -> layout.usualLogs.stream().map(directory::concat))
+                            .anyMatch(log -> record.excluded().covers(TreePath.of(log)));
+        } catch (Problem reportedByTheRestore) {
+            return false;
+        }
     }
 
     /** Members wait for each other, unless one was the last to stop. A single one joins those that have survived. */

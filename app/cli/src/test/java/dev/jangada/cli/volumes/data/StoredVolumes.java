@@ -51,7 +51,7 @@ import java.util.OptionalLong;
  * time, {@code media/logo.png} with {@link #LOGO}, and a link. Names that end in {@code .statefulset} are dumps. One that ends in {@code .pod} is a built-in dump of the volume {@code mongo}, which is paused in runs without it.
  * The volume {@code sqlite} is an unprotected database, and {@code emptied} counts as empty from its second backup on. Those that begin with {@code galera} are paused members of a Galera cluster, which {@code galera-last} may bootstrap.
  * {@code pgdata} and {@code pgwal} have the data and the log of one PostgreSQL server, and {@code mydata} and {@code mylog} those of a
- * MySQL Deployment, whose Pod has another name in each backup.
+ * MySQL Deployment, whose Pod has another name in each backup. {@code pgdata-no-NAME} excludes {@code pg_NAME}, as release 1.2.0 recorded it.
  */
 public record StoredVolumes(BackupFixture fixture, Selection selection) {
 
@@ -186,7 +186,7 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
             boolean hasBuiltInDump) {
         boolean isDump = name.name().contains(".");
         boolean isGalera = name.name().startsWith("galera");
-        boolean isPostgres = name.name().matches("pgdata|pgwal");
+        boolean isPostgres = name.name().matches("pgdata.*|pgwal");
         boolean isMysql = name.name().matches("mydata|mylog");
         String pod = isMysql
                 ? "my-5d8f7c6b9-bcdf" + (4 + store.runs().list(Optional.empty()).size())
@@ -219,7 +219,7 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
                     if (isMysql) {
                         data.file(name.name().equals("mydata") ? "ibdata1" : "ib_logfile0", file, LOGO);
                     }
-                    if (name.name().equals("pgdata")) {
+                    if (name.name().startsWith("pgdata")) {
                         data.file("PG_VERSION", file, LOGO);
                     } else if (isPostgres) {
                         data.directory("archive_status", NodeAttributes.of(0700, started))
@@ -259,7 +259,9 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
                     "",
                     dumps,
                     warnings,
-                    ExcludedPaths.NONE,
+                    name.name().startsWith("pgdata-no-")
+                            ? ExcludedPaths.of(List.of("pg_" + name.name().substring(10)))
+                            : ExcludedPaths.NONE,
                     Optional.empty()));
         }
     }

@@ -8,6 +8,7 @@ import dev.jangada.cli.serve.RunningPages;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.source.FakeSource;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.Id;
@@ -440,6 +441,27 @@ class VolumeSetsTest {
         assertThat(plan("latest", "--all -ojson").out())
                 .contains("data-set-lacks-pvc", "deleted or not bound: deleted.", "ephemeral: data-db-2.");
         assertThat(plan("latest", "--workload=db -ojson").out()).doesNotContain("data-set-lacks-pvc");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pgdata-no-wal, true", "pgdata-no-log, false"})
+    void anEarlierBackupWithoutItsLogIsKnownToBeBad(String volume, boolean isBad, @TempDir Path folder)
+            throws IOException {
+        var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        own.fixture().init();
+        var _ = own.backUp(
+                Instant.now().minus(Duration.ofHours(1)),
+                new FakeSource("live:cais").add(NAMESPACE),
+                List.of("shop/" + volume),
+                List.of(),
+                List.of(new Remark("paths-excluded", "Paths are excluded.", "Há caminhos ignorados.")));
+
+        CliResult result = own.fixture()
+                .run(("volumes restore uploads -n shop --dry-run --from=backup:latest --source-pvc=" + volume)
+                        .split(" "));
+
+        assertThat(result.err().contains("lacks the log")).as(result.err()).isEqualTo(isBad);
+        assertThat(result.out().contains("shop/uploads")).isNotEqualTo(isBad);
     }
 
     private static String ofClass(String pvc, String namespace) {
