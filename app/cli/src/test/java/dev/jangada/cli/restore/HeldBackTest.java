@@ -324,7 +324,7 @@ class HeldBackTest {
         try (ControlPlane other = ControlPlane.start()) {
             TwoClusterKubeconfig.write(home.resolve(".kube/config"), production, other);
 
-            assertThat(exits(3, RESTORE + "--to live:target --force"))
+            assertThat(exits(3, RESTORE + "--to live:target --force --context source"))
                     .containsIgnoringWhitespaces("can still delete the disks");
 
             assertThat(kubectl(other, REPLICAS)).isEqualTo("2 1");

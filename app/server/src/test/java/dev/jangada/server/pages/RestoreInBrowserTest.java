@@ -225,7 +225,9 @@ class RestoreInBrowserTest {
         tab.awaitFinished();
         click("Create plan");
         click("Continue to confirm");
-        click("In production: create 1");
+        // The report stays live, because the Pod does not start.
+        tab.click("In production: create 1");
+        tab.await("Plan undo");
         cluster.kubectl("patch", "cm/banner", "-n", "ledger-undone", "-p={\"data\":{\"text\":\"new\"}}")
                 .orFail();
         click("Plan undo");
