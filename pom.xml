@@ -97,7 +97,12 @@
         <artifactId>httpclient5</artifactId>
         <version>5.7</version>
       </dependency>
-      <!-- The HTTP/2 of httpclient5, at the version that it brings itself. -->
+      <!-- The core of httpclient5 and its HTTP/2, in one version: the AWS SDK would bring an older one. -->
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>5.5.1</version>
+      </dependency>
       <dependency>
         <groupId>org.apache.httpcomponents.core5</groupId>
         <artifactId>httpcore5-h2</artifactId>
