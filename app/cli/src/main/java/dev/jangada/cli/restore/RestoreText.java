@@ -38,6 +38,7 @@ final class RestoreText implements RestoreOutput {
     private final boolean showAll;
 
     private boolean hasSkippedChanges;
+    private boolean hasStoppedWorkloads;
 
     /**
      * An output.
@@ -55,7 +56,10 @@ final class RestoreText implements RestoreOutput {
     public void plan(RestoreRun run) {
         new PlanText(terminal, run, showAll).print();
         if (run.plan().header().writes() == 0 && !run.isOfItself()) {
-            run.plan().entries((entry, _) -> hasSkippedChanges |= entry.hasReason(RestoreMessage.DIFFERS));
+            run.plan().entries((entry, _) -> {
+                hasSkippedChanges |= entry.hasReason(RestoreMessage.DIFFERS);
+                hasStoppedWorkloads |= entry.has(ConsequenceType.HELD_STOPPED);
+            });
         }
         terminal.flush();
     }
@@ -64,7 +68,10 @@ final class RestoreText implements RestoreOutput {
     public void nothingToDo(PlanHeader header) {
         long impossible = header.count(Action.CANNOT);
         if (header.hasNote(RestoreMessage.OBJECTS_HELD_BACK)) {
-            terminal.say(RestoreCommandMessage.RESTORE_ONLY_HELD_BACK);
+            // Replacing also resets what the user has changed, and can overwrite the data of a copy.
+            terminal.say(
+                    RestoreCommandMessage.RESTORE_ONLY_HELD_BACK,
+                    hasStoppedWorkloads ? "--existing replace --force" : "--force");
         } else if (impossible == 0 && !header.isWhole()) {
             terminal.say(RestoreCommandMessage.RESTORE_NOTHING_WRITTEN);
         } else if (impossible == 0) {

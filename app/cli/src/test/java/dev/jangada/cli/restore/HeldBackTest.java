@@ -113,6 +113,23 @@ class HeldBackTest {
     }
 
     @Test
+    void aRepeatedRestoreSuggestsTheOptionsThatItNeeds() {
+        exits(0, "backup create");
+        String copy = RESTORE + "--namespace-mapping shop=staging ";
+        exits(3, copy);
+
+        assertThat(exits(3, copy)).containsIgnoringWhitespaces("add: --existing replace --force");
+        exits(0, copy + "--existing replace --force");
+        assertThat(kubectl(production, "get cronjob/clean -n staging -o=jsonpath={.spec.suspend}"))
+                .isEqualTo("false");
+
+        kubectl(production, "delete ingress/web -n staging");
+        assertThat(exits(3, copy + "ingress/web")).containsIgnoringWhitespaces("add: --force");
+        exits(0, copy + "ingress/web --force");
+        assertThat(kubectl(production, "get ingress -n staging -o=name")).isNotEmpty();
+    }
+
+    @Test
     void aRefreshKeepsTheHostOfTheCopy() {
         kubectl(production, "delete cm/cleaner -n shop");
         exits(0, "backup create");
