@@ -209,7 +209,8 @@ final class RealOperatorsTest {
         lab.awaitReady("site", "files-0");
         assertThat(lab.kubectl("get", "namespace", "site", "--output=jsonpath={.metadata.uid}"))
                 .isNotEqualTo(uid);
-        assertThat(site.restore()).containsIgnoringWhitespaces("jangada volumes restore data-files-0");
+        assertThat(site.exits(3, "restore", "--from=backup:latest", "-n", "site", "--yes"))
+                .containsIgnoringWhitespaces("jangada volumes restore data-files-0");
         flux.suspend(true);
         trial.succeeds("volumes", "restore", "data-files-0", "-n", "site", "--from=backup:latest", "--yes");
         flux.suspend(false);

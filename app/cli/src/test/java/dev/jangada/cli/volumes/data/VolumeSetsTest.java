@@ -2,6 +2,7 @@ package dev.jangada.cli.volumes.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.cli.serve.RunningPages;
@@ -174,6 +175,43 @@ class VolumeSetsTest {
         assertThat(plan.out())
                 .containsIgnoringWhitespaces(text, "volumes restore --workload statefulset/db -n shop")
                 .doesNotContain("volumes restore data-db");
+    }
+
+    /** A PVC on another volume than in the backup is what GitOps leaves after a deletion. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        uploads | false | --existing=skip                 | 3
+        uploads | false | --no-volumes                    | 0
+        uploads | true  | --existing=skip                 | 0
+        uploads | true  | --existing=replace              | 3
+        uploads | true  | --existing=replace --no-volumes | 0
+        uploads | true  | --existing=replace --force      | 0
+        deleted | true  | --existing=skip                 | 3
+        """)
+    void aRestoreThatKeepsTheCurrentDataSucceedsOnlyIfItAddsMissingObjects(
+            String formerVolume, boolean lacksObject, String options, int code, @TempDir Path folder)
+            throws IOException {
+        ObjectNode pvc = (ObjectNode) BackupFixture.json(PVC.formatted("uploads"));
+        pvc.withObject("/spec").put("volumeName", formerVolume);
+        var source = new FakeSource("live:cais").add(NAMESPACE).add(pvc.toString());
+        if (lacksObject) {
+            source.add("""
+                {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s","namespace":"shop"}}""".formatted(folder.getFileName()));
+        }
+        var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        own.fixture().init();
+        var _ = own.backUp(
+                Instant.now().minus(Duration.ofHours(1)), source, List.of("shop/uploads"), List.of(), List.of());
+
+        CliResult result = own.fixture().run(("restore --from=backup:latest -n shop --yes " + options).split(" "));
+
+        assertThat(result.code()).as(result.out() + result.err()).isEqualTo(code);
+        if (code == 3) {
+            assertThat(result.out())
+                    .containsIgnoringWhitespaces(
+                            "jangada volumes restore uploads -n shop", "their backed-up data, because they exist: 1.")
+                    .doesNotContain("Nothing to do");
+        }
     }
 
     @ParameterizedTest

@@ -100,6 +100,7 @@ public enum RestoreMessage implements Message, Coded {
     OBJECTS_UNUSABLE("objects-unusable"),
     NAMED_OBJECT_DIFFERS("named-object-differs", Warning.Outcome.HELD_BACK),
     NAMED_PVC_KEPT("named-pvc-kept", Warning.Outcome.HELD_BACK),
+    PVCS_KEPT("pvcs-kept", Warning.Outcome.HELD_BACK),
     KNOWN_DANGER("known-danger"),
     DANGER_IN_USE("danger-in-use"),
     HELM_RELEASE_EXISTS("helm-release-exists"),

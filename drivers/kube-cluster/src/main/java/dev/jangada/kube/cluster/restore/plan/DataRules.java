@@ -54,6 +54,9 @@ final class DataRules {
     private final Map<ObjectKey, Verdict> verdicts = new ConcurrentHashMap<>();
     private final Map<ObjectKey, PlanEntry> planned = new ConcurrentHashMap<>();
     private final Map<ObjectKey, Reason> besideSurvivors = new ConcurrentHashMap<>();
+    /** The PVCs of the target that are bound and keep their data, although the backup has files for them. */
+    private final Map<ObjectKey, Claim> kept = new ConcurrentHashMap<>();
+
     private final VolumeNodes nodes;
     private final StorageClasses classes;
     private boolean hasAskedHosts;
@@ -328,6 +331,7 @@ final class DataRules {
             if (!nodes.hasNode(inventory.affinityOf(bound))) {
                 return Verdict.cannot(isGone, Reason.of(RestoreMessage.DATA_NODE_GONE, bound));
             }
+            kept.put(claim.key(), claim);
             return planned(
                     isGone,
                     PlannedData.Use.KEPT,
@@ -353,19 +357,25 @@ final class DataRules {
      * may also lead to a namespace with data of its own.
      */
     Optional<PlannedData> refresh(KubeObject pvc, KubeObject live) {
-        boolean replaces =
-                options.existing() == ExistingPolicy.REPLACE || options.existing() == ExistingPolicy.RECREATE;
         return ofClaim(pvc)
                 .data()
-                .filter(data -> replaces
+                .filter(data -> replaces()
                         && options.volumes() == VolumePolicy.PROVISION
                         && !pvc.key().equals(live.key())
                         && data.files().isPresent())
-                .filter(_ -> find(new ObjectKey(RestoredKinds.PV, "", volumeName(live)))
-                        .filter(DataMarks::hasRestoredFiles)
-                        .isPresent())
+                .filter(_ -> hasRestoredFiles(volumeName(live)))
                 .map(data ->
                         new PlannedData(PlannedData.Use.OVERWRITE, data.files(), List.of(), /* savesCurrent= */ true));
+    }
+
+    private boolean replaces() {
+        return options.existing() == ExistingPolicy.REPLACE || options.existing() == ExistingPolicy.RECREATE;
+    }
+
+    private boolean hasRestoredFiles(String volume) {
+        return find(new ObjectKey(RestoredKinds.PV, "", volume))
+                .filter(DataMarks::hasRestoredFiles)
+                .isPresent();
     }
 
     /** The former volume of such a PVC is retained only for an undo. */
@@ -580,6 +590,23 @@ final class DataRules {
             hostObstacle = backups.filter(_ -> target.isLive()).flatMap(VolumeBackups::obstacle);
         }
         return hostObstacle;
+    }
+
+    /**
+     * The PVCs that keep their data although the user has presumably come for that of the backup. That is so unless the restore only adds
+     * missing objects beside volumes that have the backed-up files, or what has become of them.
+     *
+     * @param writes whether the plan writes anything
+     */
+    List<ObjectKey> unrestored(boolean writes) {
+        return planned.values().stream()
+                .filter(entry -> entry.has(PlannedData.Use.KEPT))
+                .flatMap(entry -> Stream.ofNullable(kept.get(entry.target())))
+                .filter(claim -> !writes
+                        || replaces()
+                        || !(claim.bound().equals(claim.former().name()) || hasRestoredFiles(claim.bound())))
+                .map(Claim::key)
+                .toList();
     }
 
     List<Reason> notes() {

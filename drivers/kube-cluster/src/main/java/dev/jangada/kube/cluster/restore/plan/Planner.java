@@ -412,7 +412,9 @@ public final class Planner {
         });
         notes.addAll(context.data().notes());
         context.data().obstacle().ifPresent(obstacles::add);
-        notes.addAll(context.unmet().notes());
+        boolean writes = writer.counts().entrySet().stream()
+                .anyMatch(count -> count.getKey().writes() && count.getValue() > 0);
+        notes.addAll(context.unmet().notes(context.data().unrestored(writes)));
         obstacles.addAll(context.unmet().obstacles());
         return PlanHeader.builder(
                         source,

@@ -9,6 +9,7 @@ import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.consequence.Consequence;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.consequence.Handling;
+import dev.jangada.kube.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -71,9 +72,20 @@ final class UnmetRequests {
                                 name.isLiteral() && name.matches(entry.source().name()));
     }
 
-    synchronized List<Reason> notes() {
+    /**
+     * The notes for the header.
+     *
+     * @param unrestored the PVCs that do not get their backed-up data
+     */
+    synchronized List<Reason> notes(List<ObjectKey> unrestored) {
         var notes = new ArrayList<>(named);
         notes.sort(Comparator.comparing(note -> note.arguments().getFirst()));
+        long unnamed = unrestored.stream()
+                .filter(pvc -> !named.contains(Reason.of(RestoreMessage.NAMED_PVC_KEPT, pvc.toString())))
+                .count();
+        if (unnamed > 0) {
+            notes.add(Reason.of(RestoreMessage.PVCS_KEPT, Long.toString(unnamed)));
+        }
         if (unusable > 0) {
             notes.add(Reason.of(RestoreMessage.OBJECTS_UNUSABLE, Long.toString(unusable)));
         }
