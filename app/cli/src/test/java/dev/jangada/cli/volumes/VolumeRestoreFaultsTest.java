@@ -147,6 +147,25 @@ final class VolumeRestoreFaultsTest {
     }
 
     @Test
+    void anOutdatedResumeLeavesNewerDataAlone() {
+        backUp("local-path");
+        var _ = files.change("rm -r /a/docs /a/hard-link; echo damaged >/a/private");
+        String[] overwrite = {"volumes", "restore", "a-files-0", "-n", SHOP, "--from=backup:latest", "--yes"};
+        String outdated = killWhileWriting(overwrite);
+        trial.succeeds(overwrite);
+        assertThat(files.listingAtStart()).isEqualTo(backedUp);
+        String newer = files.change("echo orders >/a/new-orders");
+
+        CliResult refused = trial.backups().run("restore", "resume", outdated, "--yes");
+
+        assertThat(refused.code()).as(refused.err()).isEqualTo(5);
+        assertThat(refused.err()).contains("newer data", "--force");
+        assertThat(files.change("true")).isEqualTo(newer);
+        trial.succeeds("restore", "resume", outdated, "--force");
+        assertThat(files.listingAtStart()).isEqualTo(backedUp);
+    }
+
+    @Test
     void aMissingPackIsFoundWhileThePodsRun() throws IOException {
         backUp("local-path");
         String changed = files.change("rm -r /a/docs");
