@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.dist.ReplicatedStores.Store;
+import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.LabException;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
@@ -173,9 +174,14 @@ final class CommonInstantTest {
             user.succeeds("backup", "create");
         }
         lab.deleteNamespace("apart");
-        assertThat(user.restore())
+        CommandResult heldBack = user.run("restore", "--from=backup:latest", "-n", "apart", "--yes");
+        assertThat(heldBack.exit()).isEqualTo(3);
+        assertThat(heldBack.stderr() + heldBack.stdout())
                 .containsIgnoringWhitespaces(
                         "newer than its primary in this backup: apart/data-shop1-0.", "Files may be older");
+        assertThat(lab.kubectl("get", "statefulset/shop1", "-n", "apart", "--output=jsonpath={.spec.replicas}"))
+                .isEqualTo("0");
+        user.succeeds("restore", "start", user.newestRestore(), "--yes", "--force");
         lab.awaitReady("apart", "web-0");
         Wait.until(
                 Duration.ofMinutes(2),

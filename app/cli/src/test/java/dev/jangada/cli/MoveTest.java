@@ -334,9 +334,10 @@ final class MoveTest {
         Shop original = install("origin", 2);
         var copy = new Shop(source, "staging", folder);
         String restore =
-                "jangada restore --from backup:latest -n origin --volumes provision --map namespace:origin=staging --cluster old --yes --wait-for-pods 5m";
+                "jangada restore --from backup:latest -n origin --volumes provision --map namespace:origin=staging,host:origin.example.org=staging.example.org --cluster old --yes --wait-for-pods 5m";
         user.must("jangada backup create --cluster old");
         user.must(restore);
+        assertThat(source.kubectl("get", "--namespace=staging", "ingresses")).contains("staging.example.org");
         copy.uploads("echo >only-in-the-copy");
         String before = copy.uploads(CHECKSUM);
         original.uploads("echo >later");

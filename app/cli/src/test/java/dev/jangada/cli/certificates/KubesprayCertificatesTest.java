@@ -8,6 +8,7 @@ import dev.jangada.cli.recover.RepairLab;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.hosts.AgedCertificates;
 import dev.jangada.lab.hosts.HostCluster;
+import dev.jangada.problem.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +35,9 @@ class KubesprayCertificatesTest {
             certificates.age(AgedCertificates.leaves(cluster, inDays(-1)));
             certificates.restartAll();
 
-            var _ = lab.assertRepairs(EXPIRED);
+            // The CAs of these hosts end within a year, and their extension is left to the user.
+            assertThat(lab.assertRepairs(EXPIRED, ExitCode.INCOMPLETE).out())
+                    .containsIgnoringWhitespaces("Left for you", "jangada certificates renew --ca");
 
             certificates.assertRenewed();
             cluster.awaitNodes();
@@ -44,6 +47,7 @@ class KubesprayCertificatesTest {
             assertThat(onMembers(cluster, "stat -c '%n %a %U %G' *")).isEqualTo(permissions);
             assertThat(lab.jangada("certificates", "renew", "--host", "node9").code())
                     .isEqualTo(2);
+            var _ = lab.succeeds("certificates", "renew", "--ca", "--yes");
             var _ = certificates.assertRenewsWithoutOutage();
         }
     }

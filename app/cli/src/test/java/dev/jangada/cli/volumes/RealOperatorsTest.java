@@ -200,7 +200,10 @@ final class RealOperatorsTest {
         awaitColorOfGit();
         assertThat(lab.exec("site", "files-0", "cat /data/file")).isEqualTo("uploaded\n");
 
-        assertThat(site.restore("--existing=replace")).contains("Flux");
+        assertThat(site.exits(5, "restore", "--from=backup:latest", "-n", "site", "--existing=replace", "--yes"))
+                .contains("Flux");
+        assertThat(color()).isEqualTo("from-git");
+        assertThat(site.restore("--existing=replace", "--force")).contains("Flux");
         awaitColorOfGit();
 
         // Flux is quicker than any restore, and brings the namespace back with an empty volume.

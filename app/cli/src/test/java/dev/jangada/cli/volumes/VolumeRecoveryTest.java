@@ -123,12 +123,16 @@ final class VolumeRecoveryTest {
             String files = "cd " + VolumeLab.LOCAL_PATH + " && find . -type f -exec sha256sum {} + | sort";
             String neighbour = lab.cluster().host("node1").shell(files);
             assertThat(neighbour.lines()).singleElement().asString().endsWith("./by-app/ledger/private/file");
-            assertThat(trial.restore())
-                    .containsPattern("(?s)data of these PVCs is gone.*PersistentVolumeClaim shop/cache");
+            String report = trial.exits(3, "restore", "--from=backup:latest", "-n", "shop", "--yes");
+            assertThat(report).containsPattern("(?s)data of these PVCs is gone.*PersistentVolumeClaim shop/cache");
 
             lab.awaitReady("shop", "web-0");
             assertThat(lab.exec("shop", "web-0", "id -u; cat /data/private/file"))
                     .isEqualTo("1000\nweb\n");
+            assertThat(lab.kubectl("get", "statefulset/cache", "-n", "shop", "--output=jsonpath={.spec.replicas}"))
+                    .isEqualTo("0");
+            String id = report.replaceFirst("(?s).*restore start (\\S+).*", "$1");
+            trial.succeeds("restore", "start", id, "--yes", "--force");
             lab.awaitReady("shop", "cache-0");
             assertThat(lab.exec("shop", "cache-0", "ls /data")).isEmpty();
             assertThat(lab.cluster()
