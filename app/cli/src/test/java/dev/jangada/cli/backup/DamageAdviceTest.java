@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DamageAdviceTest {
 
     private static final Pattern COMMAND = Pattern.compile(
-            "jangada ((?:repository|backup) [a-z]+(?: remove)?(?: (?:(?:-r|--repository|--to|--cluster|--config|--lang) [^\\s\"]*\\w|--[a-z-]+|[0-9a-f]{8,}))*)");
+            "jangada ((?:repository|backup) [a-z]+(?: remove)?(?: (?:(?:-r|--repository|--accept|--to|--cluster|--config|--lang) [^\\s\"]*\\w|--[a-z-]+|[0-9a-f]{8,}))*)");
     private static final int MAX_COMMANDS = 6;
 
     @AutoClose
@@ -100,7 +100,8 @@ class DamageAdviceTest {
             var _ = new StoredVolumes(user)
                     .backUp(Instant.now().minus(Duration.ofHours(hours)), List.of("shop/uploads"), List.of());
         }
-        var _ = user.create();
+        // The stored backups are not of the cluster that runs.
+        user.must("backup", "create", "--new-cluster");
         var _ = user.create();
         copyFiles(user.folder(), root.resolve("alone"));
         Files.writeString(
@@ -273,6 +274,10 @@ class DamageAdviceTest {
         CliResult ran = run(command);
         if (ran.code() == ExitCode.REFUSED.code() && (ran.out() + ran.err()).contains("--force")) {
             ran = run(command + " --force");
+        } else if (ran.code() == ExitCode.REFUSED.code() && ran.err().contains("--accept uncompared")) {
+            // What is left of a damaged backup is held, because the next one could not be compared with it.
+            follow(ran.err());
+            ran = run(command);
         }
         assertThat(ran.code()).as("%s", transcript).isIn(ExitCode.DONE.code(), ExitCode.INCOMPLETE.code());
     }
