@@ -18,6 +18,7 @@ import dev.jangada.lab.Lab;
 import dev.jangada.lab.SourceCluster;
 import dev.jangada.lab.TargetCluster;
 import dev.jangada.lab.Wait;
+import dev.jangada.problem.ExitCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -185,7 +186,12 @@ class OperatorsTest {
                         .toList());
 
         CliResult restored = jangada(target.kubeconfig(), "restore", "--from", "dump:" + dump, "-l", LABEL, "--yes");
-        assertThat(restored.code()).as(restored.out() + restored.err()).isZero();
+        // Neither cluster has the Certificate's Issuer.
+        assertThat(restored.code()).as(restored.out() + restored.err()).isEqualTo(ExitCode.INCOMPLETE.code());
+        assertThat(restored.out())
+                .contains(
+                        "35 created, 0 changed, 0 deleted, 0 failed.",
+                        "will not work: Issuer.cert-manager.io operators/ca (Certificate.cert-manager.io operators/web). ");
         same(target, "dump:" + dump);
         same(target, "etcd:" + snapshot);
     }
