@@ -35,6 +35,7 @@ import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
@@ -139,6 +140,27 @@ public final class Authority {
                 KeyUsage.keyEncipherment | KeyUsage.dataEncipherment,
                 KeyPurposeId.id_kp_serverAuth,
                 KeyPurposeId.id_kp_clientAuth);
+    }
+
+    /** A certificate of this authority with the key identifiers of RFC 5280, which Python requires since 3.13. */
+    public Identity withKeyIdentifiers(Identity identity) {
+        try {
+            var identifiers = new JcaX509ExtensionUtils();
+            X509Certificate old = identity.certificate();
+            var builder = new JcaX509v3CertificateBuilder(old);
+            builder.addExtension(
+                            Extension.subjectKeyIdentifier,
+                            false,
+                            identifiers.createSubjectKeyIdentifier(old.getPublicKey()))
+                    .addExtension(
+                            Extension.authorityKeyIdentifier,
+                            false,
+                            identifiers.createAuthorityKeyIdentifier(
+                                    self.certificate().getPublicKey()));
+            return new Identity(sign(builder, self.key()), identity.key());
+        } catch (GeneralSecurityException | CertIOException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** An identity to serve with and to be a client with, valid now, as etcd's servers need it. */

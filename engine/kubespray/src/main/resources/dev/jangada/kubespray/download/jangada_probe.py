@@ -7,6 +7,7 @@ It returns "problems": for each download that is not available, by name, the cau
 import json
 import os
 import re
+import ssl
 import tempfile
 import threading
 import urllib.request
@@ -37,6 +38,17 @@ urllib.request.install_opener = lambda opener: setattr(THREAD, "opener", opener)
 urllib.request.urlopen = lambda *arguments, **options: THREAD.opener.open(*arguments, **options)
 
 
+def create_context(*arguments: Any, create: Any = ssl.create_default_context, **options: Any) -> Any:
+    """Since 3.13, Python refuses certificates that do not follow RFC 5280 strictly. That holds for files, but a container runtime accepts them."""
+    context = create(*arguments, **options)
+    if THREAD.is_runtime:
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    return context
+
+
+ssl.create_default_context = create_context
+
+
 class Probe:
     def __init__(self, module: Any, mirror_ca: str) -> None:
         self.module = module
@@ -65,6 +77,7 @@ class Probe:
         return [file for file in files if os.path.isfile(file)]
 
     def try_file(self, download: Fields) -> Problem:
+        THREAD.is_runtime = False
         try:
             # GET, because some servers refuse HEAD. The body is not read.
             self.get(
@@ -86,6 +99,7 @@ class Probe:
         return bool(expected) and any(os.path.isfile(path) and self.module.digest_from_file(path, algorithm) == expected for path in paths)
 
     def try_image(self, image: str) -> Problem:
+        THREAD.is_runtime = True
         registry, _, rest = image.partition("/")
         if not rest or not re.search(r"[.:]|^localhost$", registry):
             registry, rest = "docker.io", image if rest else "library/" + image

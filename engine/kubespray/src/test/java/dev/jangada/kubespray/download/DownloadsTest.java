@@ -21,6 +21,7 @@ import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.Parts;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.pki.Authority;
+import dev.jangada.lab.pki.Identity;
 import dev.jangada.problem.Problem;
 import dev.jangada.settings.MirrorSettings;
 import java.io.IOException;
@@ -55,8 +56,12 @@ class DownloadsTest {
 
     @BeforeEach
     void startMirror() throws IOException {
+        startMirror(authority.withKeyIdentifiers(authority.server("mirror", "127.0.0.1")));
+    }
+
+    private void startMirror(Identity identity) throws IOException {
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(authority.context(authority.server("mirror", "127.0.0.1"))));
+        server.setHttpsConfigurator(new HttpsConfigurator(authority.context(identity)));
         server.createContext("/", this::answer);
         server.start();
         address = "127.0.0.1:" + server.getAddress().getPort();
@@ -141,13 +146,25 @@ class DownloadsTest {
 
     @Test
     void everythingThatIsMissingIsReportedAtOnce() throws IOException {
-        var ca = new MirrorCa(authority.self().certificatePem());
+        var ca = new MirrorCa(authority.withKeyIdentifiers(authority.self()).certificatePem());
         assertThat(sentences(downloads("pause_image_repo: '{{ kube_image_repo }}/private/pause'")
                         .check(HOSTS, Optional.of(ca))))
                 .containsExactly(
                         "error control cannot download https://MIRROR/files/other.invalid/etcd/v1.34.3.tgz: HTTP 404 Not Found.",
                         "error worker cannot pull MIRROR/library/proxy:v1: HTTP 404 Not Found.",
                         "warning The images on MIRROR were not checked from control, worker, because the registry requires a login: HTTP 401 Unauthorized.");
+    }
+
+    /** Ansible downloads the files with the host's Python. The container runtime pulls the images, and is less strict. */
+    @Test
+    void aCertificateWithoutKeyIdentifiersFailsOnlyTheFiles() throws IOException {
+        stopMirror();
+        startMirror(authority.server("mirror", "127.0.0.1"));
+        var ca = new MirrorCa(authority.self().certificatePem());
+        assertThat(sentences(downloads("helm_enabled: false").check(List.of("worker"), Optional.of(ca))))
+                .containsExactly(
+                        "error The TLS certificate of https://MIRROR is not trusted on worker: Missing Authority Key Identifier.",
+                        "error worker cannot pull MIRROR/library/proxy:v1: HTTP 404 Not Found.");
     }
 
     /** Both requests are held between Ansible's choice of the TLS settings and their use. */
