@@ -173,6 +173,7 @@ class HeldBackTest {
 
             String report = exits(0, RESTORE + "--rehearsal --to live:target");
 
+            assertThat(report).doesNotContain("Data at risk");
             assertThat(kubectl(other, REPLICAS)).isEqualTo("0 0");
             exits(3, "restore start --yes " + report.replaceFirst("(?s).*restore start (\\S+).*", "$1"));
             assertThat(kubectl(other, REPLICAS)).isEqualTo("2 1");

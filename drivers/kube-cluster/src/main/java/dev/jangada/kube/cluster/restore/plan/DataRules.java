@@ -483,7 +483,7 @@ final class DataRules {
                     archive);
         }
         boolean isLost = former.fate() == FormerVolume.Fate.DELETED || former.fate() == FormerVolume.Fate.UNKNOWN;
-        return isLost || claim.isCopy()
+        return isLost || claim.isCopy() || options.has(RestoreFlag.REHEARSAL)
                 ? Optional.empty()
                 : warning(ConsequenceType.VOLUME_DATA_ELSEWHERE, claim.key(), former.whereabouts());
     }
