@@ -182,6 +182,25 @@ class HeldBackTest {
     }
 
     @Test
+    void aRehearsalFindsAContextThatTheKubeconfigOfTheSettingsLacks() throws IOException {
+        Path settings = home.resolve("jangada.yaml");
+        Files.writeString(
+                settings,
+                "{cluster: {name: prod, kubeconfig: '%s'}, repository: {url: backups, passwordFile: key}}"
+                        .formatted(production.kubeconfig()));
+        exits(0, "backup create");
+        try (ControlPlane other = ControlPlane.start(options -> options.withoutControllerManager())) {
+            TwoClusterKubeconfig.write(home.resolve(".kube/config"), production, other);
+
+            assertThat(exits(1, RESTORE + "--rehearsal --to live:typo")).contains("nor your own kubeconfig");
+            exits(0, RESTORE + "--rehearsal --to live:target");
+
+            assertThat(kubectl(other, "get deploy/web -n shop -o=jsonpath={.spec.replicas}"))
+                    .isEqualTo("0");
+        }
+    }
+
+    @Test
     void nothingStartsOnAVolumeWhoseDataIsGone() throws IOException {
         create(DATABASE);
         exits(0, "backup create");

@@ -42,14 +42,16 @@ public record ClusterAccess(UserSetup user, ClusterOverrides overrides) {
     public KubeconfigContext kubeAccess(String source, Optional<String> context) {
         Optional<String> chosen = context.or(this::context);
         var access = new KubeconfigContext(kubeconfig(), chosen, source);
-        return user.settings()
-                .member()
-                .map(member -> pinned(access, member))
-                .map(own -> context.isPresent() && overrides.kubeconfig().isEmpty() ? withNamedContext(own) : own)
-                .orElse(access);
+        KubeconfigContext own =
+                user.settings().member().map(member -> pinned(access, member)).orElse(access);
+        return context.isPresent()
+                        && overrides.kubeconfig().isEmpty()
+                        && own.kubeconfig().isPresent()
+                ? withNamedContext(own)
+                : own;
     }
 
-    /** The kubeconfig of the settings may be a copy from before the user had the other cluster. */
+    /** The kubeconfig of the settings may be that of an inventory, or a copy from before the user had the other cluster. */
     private KubeconfigContext withNamedContext(KubeconfigContext own) {
         if (own.context().equals(user.settings().get().cluster().context())) {
             return own;
