@@ -23,18 +23,18 @@ final class Credentials {
     }
 
     static Credentials create(Path folder) {
-        var credentials = new Credentials(folder, Authority.create("lab"));
+        var credentials = new Credentials(folder, Authority.createWithKeyIdentifiers("lab"));
         Authority authority = credentials.authority;
         credentials.write("ca", authority.self());
         credentials.write(
                 "server",
-                authority.server(
+                authority.withKeyIdentifiers(authority.server(
                         "kube-apiserver",
                         "127.0.0.1",
                         "localhost",
                         "10.233.0.1",
                         "kubernetes.default.svc",
-                        "kubernetes"));
+                        "kubernetes")));
         credentials.write("proxy", authority.client("proxy"));
         // Only its key pair matters: tokens are signed with it.
         Identity tokens = authority.client("service-account");

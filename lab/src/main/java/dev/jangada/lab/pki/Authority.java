@@ -69,6 +69,12 @@ public final class Authority {
         return create(name, keys(), from, to);
     }
 
+    /** The same with the key identifiers that {@link #withKeyIdentifiers} refers to. */
+    public static Authority createWithKeyIdentifiers(String name) {
+        Authority plain = create(name);
+        return new Authority(plain.withKeyIdentifiers(plain.self));
+    }
+
     /** The same with an RSA key, as kubeadm makes them. */
     public static Authority createWithRsa(String name) {
         try {

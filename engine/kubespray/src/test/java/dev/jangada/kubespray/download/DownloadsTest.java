@@ -46,7 +46,7 @@ class DownloadsTest {
 
     private static final List<String> HOSTS = List.of("control", "worker");
 
-    private final Authority authority = Authority.create("mirror-ca");
+    private final Authority authority = Authority.createWithKeyIdentifiers("mirror-ca");
 
     @TempDir
     private Path folder;
@@ -146,7 +146,7 @@ class DownloadsTest {
 
     @Test
     void everythingThatIsMissingIsReportedAtOnce() throws IOException {
-        var ca = new MirrorCa(authority.withKeyIdentifiers(authority.self()).certificatePem());
+        var ca = new MirrorCa(authority.self().certificatePem());
         assertThat(sentences(downloads("pause_image_repo: '{{ kube_image_repo }}/private/pause'")
                         .check(HOSTS, Optional.of(ca))))
                 .containsExactly(
