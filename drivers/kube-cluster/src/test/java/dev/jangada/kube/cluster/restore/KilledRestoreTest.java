@@ -56,6 +56,9 @@ class KilledRestoreTest {
     private static final int OBJECTS = 300;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+    /** Otherwise, the workloads whose storage the source cluster uses would stay stopped. */
+    private static final RestoreOptions FORCED = RestoreOptions.DEFAULT.and(RestoreFlag.FORCE);
+
     /** Nodes are machines: nobody can restore those. */
     private static final DiffOptions TRAVELLING = new DiffOptions(
             Selection.ALL.withKinds(List.of(), List.of(Glob.of("nodes"))),
@@ -140,7 +143,7 @@ class KilledRestoreTest {
             var restoring = new Restoring(state);
             for (int kill = 1; kill <= count; kill++) {
                 String what = "kill " + kill + " of seed " + seed;
-                Plan plan = restoring.plan(source, to, RestoreOptions.DEFAULT);
+                Plan plan = restoring.plan(source, to, FORCED);
                 assertThat(plan.header().incomplete()).as(what).isEmpty();
                 long writes = plan.header().writes();
                 int at = 1 + random.nextInt((int) writes);
@@ -150,16 +153,13 @@ class KilledRestoreTest {
                     assertThat(restoring.apply(plan, source, to).failures())
                             .as(what)
                             .isEmpty();
-                    assertThat(Restoring.differences(source, to, TRAVELLING))
+                    assertThat(Restoring.differencesBesidesRetain(source, to, TRAVELLING))
                             .as(what)
                             .allMatch(line -> line.contains("own"));
                     // Nothing was created, deleted and created again.
                     assertThat(uids(plan)).as(what).containsAllEntriesOf(atKill);
                     ownersAreAlive(what);
-                    assertThat(restoring
-                                    .plan(source, to, RestoreOptions.DEFAULT)
-                                    .header()
-                                    .writes())
+                    assertThat(restoring.plan(source, to, FORCED).header().writes())
                             .as(what)
                             .isZero();
                 }

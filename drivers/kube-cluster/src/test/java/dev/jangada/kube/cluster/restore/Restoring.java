@@ -1,5 +1,7 @@
 package dev.jangada.kube.cluster.restore;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.jangada.kube.cluster.KubeconfigContext;
 import dev.jangada.kube.cluster.LiveCluster;
 import dev.jangada.kube.cluster.LiveSource;
@@ -12,6 +14,7 @@ import dev.jangada.kube.model.compare.Converter;
 import dev.jangada.kube.model.compare.DiffListener;
 import dev.jangada.kube.model.compare.DiffOptions;
 import dev.jangada.kube.model.compare.DiffSummary;
+import dev.jangada.kube.model.compare.FieldChange;
 import dev.jangada.kube.model.compare.ObjectDiff;
 import dev.jangada.kube.model.compare.SourceDiff;
 import dev.jangada.kube.model.order.Wave;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 
 /** Restores as the command does, without the terminal. */
 final class Restoring {
@@ -168,6 +172,19 @@ final class Restoring {
 
     /** What differs between a source and a cluster, a line each; empty if nothing does. */
     static List<String> differences(ObjectSource source, ControlPlane target, DiffOptions options) {
+        return differences(source, target, options, _ -> false);
+    }
+
+    /** The same for another cluster than the source's, in which every PersistentVolume must have the reclaim policy Retain instead. */
+    static List<String> differencesBesidesRetain(ObjectSource source, ControlPlane target, DiffOptions options) {
+        assertThat(target.api().get("/api/v1/persistentvolumes").findValuesAsText("persistentVolumeReclaimPolicy"))
+                .containsOnly("Retain");
+        return differences(
+                source, target, options, change -> change.path().equals("spec.persistentVolumeReclaimPolicy"));
+    }
+
+    private static List<String> differences(
+            ObjectSource source, ControlPlane target, DiffOptions options, Predicate<FieldChange> isExpected) {
         var lines = new ArrayList<String>();
         try (LiveSource live = open(target)) {
             DiffSummary summary = new SourceDiff(source, live, options, Converter.NONE, MemorySpool::new)
@@ -184,7 +201,10 @@ final class Restoring {
 
                         @Override
                         public void onChanged(ObjectDiff diff) {
-                            lines.add("~ " + diff.key() + " " + diff.changes());
+                            if (diff.changes().isEmpty()
+                                    || !diff.changes().stream().allMatch(isExpected)) {
+                                lines.add("~ " + diff.key() + " " + diff.changes());
+                            }
                         }
                     });
             summary.before().gaps().forEach(gap -> lines.add("gap " + gap));

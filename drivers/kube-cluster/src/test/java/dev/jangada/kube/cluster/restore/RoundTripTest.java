@@ -28,6 +28,9 @@ class RoundTripTest {
 
     private static final int OBJECTS = 600;
 
+    /** Otherwise, the workloads whose storage the source cluster uses would stay stopped. */
+    private static final RestoreOptions FORCED = RestoreOptions.DEFAULT.and(RestoreFlag.FORCE);
+
     /** Nodes are machines: nobody can restore those. */
     private static final DiffOptions TRAVELLING = new DiffOptions(
             Selection.ALL.withKinds(List.of(), List.of(Glob.of("nodes"))),
@@ -45,17 +48,18 @@ class RoundTripTest {
             WorkloadLoader.load(from, new Workload(7, OBJECTS), 8);
             var restoring = new Restoring(state);
             try (LiveSource source = Restoring.open(from)) {
-                Plan plan = restoring.plan(source, to, RestoreOptions.DEFAULT);
+                Plan plan = restoring.plan(source, to, FORCED);
                 RestoreReport report = restoring.apply(plan, source, to);
                 assertThat(report.failures()).isEmpty();
-                assertThat(Restoring.differences(source, to, TRAVELLING)).isEmpty();
+                assertThat(Restoring.differencesBesidesRetain(source, to, TRAVELLING))
+                        .isEmpty();
                 for (JsonNode claim :
                         to.api().get("/api/v1/persistentvolumeclaims").path("items")) {
                     if (claim.path("spec").has("volumeName")) {
                         assertThat(claim.at("/status/phase").asText()).isEqualTo("Bound");
                     }
                 }
-                RestoreReport again = restoring.run(source, to, RestoreOptions.DEFAULT);
+                RestoreReport again = restoring.run(source, to, FORCED);
                 assertThat(again.plan().header().writes()).isZero();
             }
         }
