@@ -37,21 +37,23 @@ public final class SchemaWriter {
         for (Setting setting : Setting.in(key)) {
             ObjectNode property = properties.putObject(setting.word());
             property.put("description", setting.in(Locale.ENGLISH));
-            if (setting.type() == ValueType.SECTION) {
-                section(property, setting.key());
-            } else if (setting.type() == ValueType.FEATURE) {
-                section(property, setting.key());
-                property.withArrayProperty("type").add("boolean").add("string");
-                property.set("pattern", text(ValueType.SWITCH.form()).get("pattern"));
-            } else if (setting.type() == ValueType.SECTIONS) {
-                property.putArray("type").add("array").add("null");
-                ObjectNode item = property.putObject("items");
-                section(item, setting.key());
-                item.put("type", "object");
-                setting.required()
-                        .forEach(needed -> item.withArrayProperty("required").add(needed.word()));
-            } else {
-                value(property, setting);
+            switch (setting.type()) {
+                case SECTION -> section(property, setting.key());
+                case FEATURE -> {
+                    section(property, setting.key());
+                    property.withArrayProperty("type").add("boolean").add("string");
+                    property.set("pattern", text(ValueType.SWITCH.form()).get("pattern"));
+                }
+                case SECTIONS -> {
+                    property.putArray("type").add("array").add("null");
+                    ObjectNode item = property.putObject("items");
+                    section(item, setting.key());
+                    item.put("type", "object");
+                    setting.required()
+                            .forEach(
+                                    needed -> item.withArrayProperty("required").add(needed.word()));
+                }
+                default -> value(property, setting);
             }
         }
         switch (key) {
