@@ -16,6 +16,7 @@ import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Parts;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.Wait;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.server.data.NamespaceContents;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -496,7 +497,10 @@ class HelmReleaseTest {
         cluster.kubectl("delete", "crd/pages.example.org", "secret/login", "-n=docs")
                 .orFail();
 
-        assertThat(restore("--release news"))
+        CliResult restored = user.run("restore --from backup:latest --yes --release news".split(" ", -1));
+
+        assertThat(restored.code()).as(restored.out() + restored.err()).isEqualTo(ExitCode.INCOMPLETE.code());
+        assertThat(restored.out())
                 .containsIgnoringWhitespaces(
                         "+ CustomResourceDefinition.apiextensions.k8s.io pages.example.org",
                         "Secret docs/login (Pod docs/web)",
