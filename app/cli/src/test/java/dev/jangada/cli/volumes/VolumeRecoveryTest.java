@@ -48,7 +48,7 @@ final class VolumeRecoveryTest {
         """.formatted(name, VolumeLab.SHELL_IMAGE);
     }
 
-    /** Workloads without PVCs: one has an image of its own, one needs a directory of the node, and one never runs. */
+    /** Workloads without PVCs: one has an image that backups store, one an imported image, one needs a directory of the node, and one never runs. */
     private static final String TOOLS = """
         apiVersion: apps/v1
         kind: Deployment
@@ -58,6 +58,15 @@ final class VolumeRecoveryTest {
           template:
             metadata: {labels: {app: reports}}
             spec: {terminationGracePeriodSeconds: 1, containers: [{name: app, image: "127.0.0.1:1/reports:1"}]}
+        ---
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: imported}
+        spec:
+          selector: {matchLabels: {app: imported}}
+          template:
+            metadata: {labels: {app: imported}}
+            spec: {terminationGracePeriodSeconds: 1, containers: [{name: app, image: "localhost/reports:1"}]}
         ---
         apiVersion: v1
         kind: Pod
@@ -73,12 +82,12 @@ final class VolumeRecoveryTest {
         spec: {containers: [{name: app, image: "127.0.0.1:1/misspelled:1"}]}
         """.formatted(VolumeLab.SHELL_IMAGE);
 
-    private static final String PROVIDE_FOR_TOOLS =
-            "mkdir /srv/archive; ctr -n k8s.io images tag " + VolumeLab.SHELL_IMAGE + " 127.0.0.1:1/reports:1";
+    private static final String PROVIDE_FOR_TOOLS = "mkdir /srv/archive; ctr -n k8s.io images tag --force "
+            + VolumeLab.SHELL_IMAGE + " 127.0.0.1:1/reports:1 localhost/reports:1";
 
     private static void awaitTools(VolumeLab lab) {
         lab.awaitReady("tools", "archive");
-        lab.kubectl("rollout", "status", "deployment/reports", "-n", "tools", "--timeout=5m");
+        lab.kubectl("rollout", "status", "deployments", "-n", "tools", "--timeout=5m");
     }
 
     private static void write(VolumeLab lab, String namespace, String name) {
@@ -170,7 +179,7 @@ final class VolumeRecoveryTest {
         String lost = VolumeLab.LOCAL_PATH + "/by-app/cache";
         var _ = node.shell("rm -r " + lost);
         lab.deleteNamespace("tools");
-        var _ = node.shell("rmdir /srv/archive; ctr -n k8s.io images rm 127.0.0.1:1/reports:1");
+        var _ = node.shell("rmdir /srv/archive; ctr -n k8s.io images rm 127.0.0.1:1/reports:1 localhost/reports:1");
         // A stand-in for the programs of SELinux, which the host does not have.
         node.write("/usr/local/bin/restorecon", "#!/bin/sh\n[ $# = 0 ] || echo \"$@\" >>/run/restorecon\n");
         var _ = node.shell("cd /usr/local/bin; chmod 755 restorecon; ln -s restorecon selinuxenabled");
@@ -197,7 +206,8 @@ final class VolumeRecoveryTest {
                         "jangada volumes cat shop/db.statefulset --from backup:",
                         "FAILED: 1 Pod that ran before cannot mount its volumes: tools/archive.",
                         "/srv/archive is not a directory",
-                        "FAILED: 1 Pod that ran before cannot pull its images: tools/reports-")
+                        "ok: 1 image was imported",
+                        "FAILED: 1 Pod that ran before cannot pull its images: tools/imported-")
                 // The Pod of "ledger" has kept running, which only its kubelet can confirm.
                 .doesNotContain("misspelled", "ledger-0", "cluster works again");
         assertThat(recovered.out().lines())
