@@ -59,6 +59,7 @@ final class SafeDefaultsTest {
     private final WebShop staging = new WebShop(lab, "staging");
 
     private Path home;
+    private boolean usesJobs;
     private SoftAssertions softly;
     private List<String> rowsBeforeBackup;
     private List<String> rowsAfterBackup;
@@ -72,6 +73,7 @@ final class SafeDefaultsTest {
     /** The administrator has a new workstation, with a kubeconfig and SSH access. */
     @BeforeEach
     void openShop(@TempDir Path folder) throws IOException {
+        usesJobs = false;
         home = folder;
         softly = new SoftAssertions();
         write(".kube/config", Files.readString(lab.cluster().kubeconfig()));
@@ -149,6 +151,7 @@ final class SafeDefaultsTest {
     /** Follows docs/en/helm.md. */
     @Test
     void withTheChart() throws IOException {
+        usesJobs = true;
         try (S3Gateway s3 = S3Gateway.startAt(lab.cluster().host("node1"))) {
             lab.importImage(PackageHost.find(".oci.tar"));
             s3.createBucket("backups");
@@ -251,7 +254,7 @@ final class SafeDefaultsTest {
 
             // The plan finds that SSH cannot reach the cluster. That no Job can run there shows only when one is
             // started.
-            softly.assertThat(jangada(rehearsal)).as(rehearsal).isIn(REFUSED, FAILED);
+            softly.assertThat(jangada(rehearsal)).as(rehearsal).isEqualTo(usesJobs ? FAILED : REFUSED);
             softly.assertThat(get(disposable, "namespace/shop", ".metadata.name"))
                     .isEmpty();
             exits(0, rehearsal + " --no-volumes");
