@@ -238,7 +238,7 @@ final class SafeDefaultsTest {
         lab.deleteNamespace("staging");
     }
 
-    /** Follows docs/en/drills.md. A control plane without nodes stands in for kind, so it cannot get the data. */
+    /** Follows docs/en/drills.md. The target is a control plane without nodes instead of kind, so it gets no data. */
     private void rehearse() throws IOException {
         String name = Json.mapper()
                 .readTree(run("backup list -o json").stdout())

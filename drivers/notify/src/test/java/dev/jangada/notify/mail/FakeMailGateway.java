@@ -14,7 +14,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Stands in front of GreenMail, which accepts every recipient. It ends TLS, refuses addresses that begin with
+ * A proxy for GreenMail, which accepts every recipient. It ends TLS, refuses addresses that begin with
  * {@code nobody}, and passes everything else on.
  */
 final class FakeMailGateway implements AutoCloseable {

@@ -432,7 +432,7 @@ public final class Planner {
                 .build();
     }
 
-    /** Whoever restores {@code namespace/NAME} probably means what is in it. */
+    /** A user who restores {@code namespace/NAME} probably wants its objects too. */
     private boolean namesOnlyNamespaces() {
         Selection selection = options.selection();
         return !selection.names().isEmpty()
