@@ -54,6 +54,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
+    <messages.bundles>${project.basedir}/src/main/resources</messages.bundles>
     <!-- Bytes of the Java heap of one test JVM. -->
     <test.memory>-Xmx1500m</test.memory>
     <!-- Most test code runs only a few times: the second compiler begins later than usual, as in the launcher. -->
@@ -522,6 +523,28 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <?m2e execute onConfiguration,onIncremental?>
+            <id>messages</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${maven.multiModuleProjectDirectory}/.mvn/generate-messages</executable>
+              <arguments>
+                <argument>${messages.bundles}</argument>
+                <argument>${project.build.directory}/generated-sources/messages</argument>
+              </arguments>
+              <sourceRoot>${project.build.directory}/generated-sources/messages</sourceRoot>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.12.0</version>
@@ -631,6 +654,18 @@
                 <skipMain>true</skipMain>
                 <skip>true</skip>
               </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.codehaus.mojo</groupId>
+              <artifactId>exec-maven-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>messages</id>
+                  <configuration>
+                    <skip>true</skip>
+                  </configuration>
+                </execution>
+              </executions>
             </plugin>
           </plugins>
         </pluginManagement>

@@ -15,6 +15,10 @@
     together instead of running in each.
   </description>
 
+  <properties>
+    <messages.bundles>${maven.multiModuleProjectDirectory}</messages.bundles>
+  </properties>
+
   <!-- The libraries that any module compiles against. No modules, so that the analysis starts with the build. -->
   <dependencies>
     <dependency>
@@ -135,6 +139,7 @@
           <includes>
             <include>*/src/main/java/**/*.java</include>
             <include>*/*/src/main/java/**/*.java</include>
+            <include>.ci/target/generated-sources/messages/**/*.java</include>
           </includes>
           <testIncludes>
             <include>*/src/test/java/**/*.java</include>

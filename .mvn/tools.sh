@@ -142,6 +142,7 @@ require_tools() {
   maven=$(find_maven) || lacks "Maven $lowest_maven+" maven
   has bash || lacks bash bash
   has find || lacks find findutils
+  has awk || lacks awk gawk
   # BusyBox's programs lack options that the build uses.
   cp --version >/dev/null 2>&1 || lacks "GNU coreutils" coreutils
   [ -n "$missing" ] || return 0

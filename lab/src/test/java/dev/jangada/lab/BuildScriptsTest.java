@@ -20,7 +20,7 @@ final class BuildScriptsTest {
 
     /** All that the scripts may use: there is no awk, sudo or apt. */
     private static final String PROGRAMS =
-            "bash cat chmod cp cut dirname env find flock grep head mkdir mktemp mv readlink rm sed sh sha256sum sort tee uname";
+            "awk bash cat chmod cp cut dirname env find flock grep head mkdir mktemp mv readlink rm sed sh sha256sum sort tee uname";
 
     private static final String JDK =
             "mkdir -p $jdk/bin; : >$jdk/bin/javac; chmod +x $jdk/bin/javac; echo 'JAVA_VERSION=\"25.0.2\"' >$jdk/release";

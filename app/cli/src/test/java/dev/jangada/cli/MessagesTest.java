@@ -25,7 +25,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every message of every module exists in both languages, with the same arguments, and can be formatted. */
 class MessagesTest {
 
-    private static final Pattern ENUM = Pattern.compile("\\benum (\\w+) implements [^{]*(Message|Warning)\\b");
+    /** An enum in a source file, or the line of a bundle from which one is generated. */
+    private static final Pattern ENUM =
+            Pattern.compile("(?m)\\benum (\\w+)(?: implements [^{]*(?:Message|Warning)\\b|$)");
+
     private static final Pattern ARGUMENT = Pattern.compile("\\{(\\d+)");
 
     /** The folder of each pair of bundles, with the names in the enums of its package. */
@@ -33,16 +36,17 @@ class MessagesTest {
         var found = new TreeMap<Path, List<String>>();
         var bundles = new TreeSet<Path>();
         for (Path module : SourceTree.modules()) {
-            Path sources = module.resolve("src/main/java");
             Path resources = module.resolve("src/main/resources");
-            for (Path file : walk(sources, ".java")) {
-                var declared = ENUM.matcher(Files.readString(file));
-                if (declared.find()) {
-                    Path folder = sources.relativize(file.getParent());
-                    String name = folder.toString().replace('/', '.') + "." + declared.group(1);
-                    Arrays.stream(Class.forName(name).getEnumConstants())
-                            .map(constant -> ((Enum<?>) constant).name())
-                            .forEach(found.computeIfAbsent(resources.resolve(folder), _ -> new ArrayList<>())::add);
+            for (Path sources : List.of(module.resolve("src/main/java"), resources)) {
+                for (Path file : walk(sources, sources.equals(resources) ? "messages.properties" : ".java")) {
+                    var declared = ENUM.matcher(Files.readString(file));
+                    if (declared.find()) {
+                        Path folder = sources.relativize(file.getParent());
+                        String name = folder.toString().replace('/', '.') + "." + declared.group(1);
+                        Arrays.stream(Class.forName(name).getEnumConstants())
+                                .map(constant -> ((Enum<?>) constant).name())
+                                .forEach(found.computeIfAbsent(resources.resolve(folder), _ -> new ArrayList<>())::add);
+                    }
                 }
             }
             walk(resources, "messages.properties").forEach(file -> bundles.add(file.getParent()));

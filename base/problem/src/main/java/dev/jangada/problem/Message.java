@@ -11,6 +11,9 @@ import java.util.ResourceBundle;
  * {@code dev.jangada.kube.dump} is the entry {@code NOT_JSON} of {@code dev/jangada/kube/dump/messages.properties}
  * (English) and {@code messages_pt_BR.properties}. Entries are {@link MessageFormat} patterns: arguments are
  * <code>{0}</code>, <code>{1}</code> …, and an apostrophe is written twice.
+ *
+ * <p>The build generates the enum from the entries below a line {@code # Generates public enum NAME} of the English file. Only an enum
+ * with behavior, such as a {@link Warning}, is written by hand; its entries stand above that line.
  */
 public interface Message {
 

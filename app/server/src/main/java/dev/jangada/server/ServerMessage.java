@@ -1,7 +1,0 @@
-package dev.jangada.server;
-
-import dev.jangada.problem.Message;
-
-enum ServerMessage implements Message {
-    CANNOT_LISTEN
-}

@@ -1,7 +1,0 @@
-package dev.jangada.operations.inuse;
-
-import dev.jangada.problem.Message;
-
-enum InUseMessage implements Message {
-    SOURCE_REMOVED
-}
