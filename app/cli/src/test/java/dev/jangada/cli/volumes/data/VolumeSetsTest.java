@@ -182,13 +182,14 @@ class VolumeSetsTest {
     @CsvSource(delimiter = '|', textBlock = """
         uploads | false | --existing=skip                 | 3
         uploads | false | --no-volumes                    | 0
-        uploads | true  | --existing=skip                 | 0
+        uploads | true  | --existing=skip                 | 3
+        uploads | true  | --no-volumes                    | 0
         uploads | true  | --existing=replace              | 3
         uploads | true  | --existing=replace --no-volumes | 0
         uploads | true  | --existing=replace --force      | 0
         deleted | true  | --existing=skip                 | 3
         """)
-    void aRestoreThatKeepsTheCurrentDataSucceedsOnlyIfItAddsMissingObjects(
+    void aRestoreThatKeepsTheCurrentDataIsIncomplete(
             String formerVolume, boolean lacksObject, String options, int code, @TempDir Path folder)
             throws IOException {
         ObjectNode pvc = (ObjectNode) BackupFixture.json(PVC.formatted("uploads"));

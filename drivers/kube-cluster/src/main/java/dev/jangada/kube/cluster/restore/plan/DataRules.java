@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.ExistingPolicy;
-import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
@@ -29,13 +28,11 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.problem.Problem;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Decides which PVCs get a new volume, which keep the volume that they have, and which get their backed-up files. The rules are in
@@ -52,10 +49,7 @@ final class DataRules {
     private final TargetInventory inventory;
     private final boolean sameCluster;
     private final Map<ObjectKey, Verdict> verdicts = new ConcurrentHashMap<>();
-    private final Map<ObjectKey, PlanEntry> planned = new ConcurrentHashMap<>();
-    private final Map<ObjectKey, Reason> besideSurvivors = new ConcurrentHashMap<>();
-    /** The PVCs of the target that are bound and keep their data, although the backup has files for them. */
-    private final Map<ObjectKey, Claim> kept = new ConcurrentHashMap<>();
+    private final Set<ObjectKey> kept = ConcurrentHashMap.newKeySet();
 
     private final VolumeNodes nodes;
     private final StorageClasses classes;
@@ -226,11 +220,15 @@ final class DataRules {
                         .orElse(UNAFFECTED);
     }
 
-    private Verdict decide(KubeObject pvc) {
-        var key = new ObjectKey(
+    private ObjectKey keyInTarget(KubeObject pvc) {
+        return new ObjectKey(
                 RestoredKinds.PVC,
                 options.namespaceMapping().getOrDefault(pvc.namespace(), pvc.namespace()),
                 pvc.name());
+    }
+
+    private Verdict decide(KubeObject pvc) {
+        ObjectKey key = keyInTarget(pvc);
         String name = volumeName(pvc);
         if (backups.isEmpty() && (name.isEmpty() || inventory.hasVolume(name))) {
             // The usual case needs no request.
@@ -331,7 +329,7 @@ final class DataRules {
             if (!nodes.hasNode(inventory.affinityOf(bound))) {
                 return Verdict.cannot(isGone, Reason.of(RestoreMessage.DATA_NODE_GONE, bound));
             }
-            kept.put(claim.key(), claim);
+            kept.add(claim.key());
             return planned(
                     isGone,
                     PlannedData.Use.KEPT,
@@ -518,100 +516,32 @@ final class DataRules {
         return pvc.tree().at("/spec/volumeName").asText("");
     }
 
-    /** Adds the warning about a PVC to its entry. That the data is gone says more than that the new volume is empty. */
-    PlanEntry withWarning(KubeObject source, PlanEntry draft) {
-        Optional<ObjectKey> survivor = survivorBeside(draft);
-        survivor.ifPresent(other -> besideSurvivors.put(
-                draft.target(),
-                Reason.of(RestoreMessage.DATA_BESIDE_SURVIVOR, draft.target().path(), other.name())));
-        PlanEntry entry = draft.writesData()
-                        && (backups.filter(stored -> stored.isBad(source.key())).isPresent() || survivor.isPresent())
-                ? draft.toBuilder()
-                        .consequences(Stream.concat(
-                                        draft.consequences().stream(),
-                                        warning(ConsequenceType.VOLUME_DATA_BAD, draft.target(), "").stream())
-                                .toList())
-                        .build()
-                : draft;
-        return ofClaim(source)
-                .warning()
-                .map(warning -> entry.toBuilder()
-                        .consequences(Stream.concat(
-                                        entry.consequences().stream()
-                                                .filter(other -> other.type() != ConsequenceType.VOLUME_EMPTY
-                                                        || warning.type() != ConsequenceType.VOLUME_DATA_GONE),
-                                        Stream.of(warning))
-                                .toList())
-                        .build())
-                .orElse(entry);
+    /** The volume backups that this restore may write. */
+    Optional<VolumeBackups> backups() {
+        return backups;
     }
 
-    /** A PVC that keeps the current log or data of a database whose other part gets backed-up files. */
-    private Optional<ObjectKey> survivorBeside(PlanEntry pvc) {
-        return backups.filter(_ -> pvc.has(PlannedData.Use.NEW_VOLUME) && pvc.writesData()).stream()
-                .flatMap(stored -> stored.restOfServer(pvc.source()).stream())
-                .flatMap(other -> objects.get(other).stream())
-                .filter(other -> keepsItsFiles(other, new ObjectKey(RestoredKinds.PVC, pvc.namespace(), other.name())))
-                .map(KubeObject::key)
-                .findFirst();
+    /** Whether a PVC of the target is bound and keeps its data, although the backup has files for it. */
+    boolean keepsCurrentData(ObjectKey pvc) {
+        return kept.contains(pvc);
     }
 
-    /** A volume that is filled only if it is empty has kept its files, as a rule, in the cluster that has released it. */
-    private boolean keepsItsFiles(KubeObject pvc, ObjectKey inTarget) {
+    /** Whether a PVC of the source has its current files afterwards. One that is filled only if it is empty does, as a rule, in the cluster that has released it. */
+    boolean keepsItsFiles(KubeObject pvc) {
         return ofClaim(pvc)
                         .data()
                         .filter(data -> data.use() == PlannedData.Use.KEPT
                                 || (data.use() == PlannedData.Use.IF_EMPTY && sameCluster))
                         .isPresent()
-                && find(inTarget).flatMap(live -> refresh(pvc, live)).isEmpty();
+                && find(keyInTarget(pvc)).flatMap(live -> refresh(pvc, live)).isEmpty();
     }
 
-    /** Records an entry for the plan's header. */
-    void onPlanned(PlanEntry entry) {
-        if (entry.data().isPresent()) {
-            planned.put(entry.target(), entry);
-        }
-    }
-
-    /** Whether a release that knows no volume data would apply the plan wrongly. */
-    boolean changesPlan() {
-        return planned.values().stream().anyMatch(entry -> !entry.has(PlannedData.Use.KEPT));
-    }
-
-    /** Why the data cannot be written. */
-    Optional<Reason> obstacle() {
-        return planned.values().stream().anyMatch(PlanEntry::writesData) ? hostObstacle() : Optional.empty();
-    }
-
-    /** Finding out takes a login. */
-    private synchronized Optional<Reason> hostObstacle() {
+    /** Why no files can be written. Finding out takes a login. */
+    synchronized Optional<Reason> hostObstacle() {
         if (!hasAskedHosts) {
             hasAskedHosts = true;
             hostObstacle = backups.filter(_ -> target.isLive()).flatMap(VolumeBackups::obstacle);
         }
         return hostObstacle;
-    }
-
-    /**
-     * The PVCs that keep their data although the user has presumably come for that of the backup. That is so unless the restore only adds
-     * missing objects beside volumes that have the backed-up files, or what has become of them.
-     *
-     * @param writes whether the plan writes anything
-     */
-    List<ObjectKey> unrestored(boolean writes) {
-        return planned.values().stream()
-                .filter(entry -> entry.has(PlannedData.Use.KEPT))
-                .flatMap(entry -> Stream.ofNullable(kept.get(entry.target())))
-                .filter(claim -> !writes
-                        || replaces()
-                        || !(claim.bound().equals(claim.former().name()) || hasRestoredFiles(claim.bound())))
-                .map(Claim::key)
-                .toList();
-    }
-
-    List<Reason> notes() {
-        var notes = new ArrayList<>(new TreeMap<>(besideSurvivors).values());
-        backups.ifPresent(stored -> notes.addAll(stored.notes(List.copyOf(new TreeMap<>(planned).values()))));
-        return notes;
     }
 }

@@ -367,8 +367,8 @@ final class KindPlanner {
                     .build());
             return;
         }
-        List<Consequence> known = context.data()
-                .withWarning(source, draft.with(prepared.dangers()))
+        List<Consequence> known = context.dataWarnings()
+                .addTo(source, draft.with(prepared.dangers()))
                 .consequences();
         Optional<PlanEntry> heldBack = context.holdBack().instead(draft, source, desired, known);
         if (heldBack.isPresent()) {
@@ -380,7 +380,7 @@ final class KindPlanner {
                             : heldBack.get());
             return;
         }
-        context.data().onPlanned(draft);
+        context.plannedVolumes().add(draft);
         JsonNode tree = desired.tree();
         if (writes) {
             // An existing PVC that gets data needs a temporary one to be created.
@@ -417,8 +417,8 @@ final class KindPlanner {
                     HelmRevision.of(desired)
                             .filter(_ -> draft.action() == Action.SAME)
                             .map(revision -> rollBack(draft, revision))
-                            .orElseGet(
-                                    () -> context.data().withWarning(source, draft.with(prepared.whyStopped(draft)))));
+                            .orElseGet(() ->
+                                    context.dataWarnings().addTo(source, draft.with(prepared.whyStopped(draft)))));
             return;
         }
         if (missingOwner) {
@@ -436,8 +436,8 @@ final class KindPlanner {
         builder.ownersLater(ownersLater)
                 .grant(context.grants().of(desired, source.key(), draft.live().isPresent()));
         PlanEntry analyzed = context.consequences().analyze(builder.build(), current, tree, Optional.of(source));
-        PlanEntry entry = context.data()
-                .withWarning(source, prepared.withDangers(analyzed))
+        PlanEntry entry = context.dataWarnings()
+                .addTo(source, prepared.withDangers(analyzed))
                 .with(atStart)
                 .with(prepared.adjustments());
         finish(
@@ -463,7 +463,7 @@ final class KindPlanner {
                         .refresh(source, pvc)
                         .map(data -> new OverwritePlanner(context.target().source(), context.key())
                                 .entry(source.key(), pvc, data)));
-        entry.ifPresent(context.data()::onPlanned);
+        entry.ifPresent(context.plannedVolumes()::add);
         entry.ifPresent(to::add);
         return entry.isPresent();
     }

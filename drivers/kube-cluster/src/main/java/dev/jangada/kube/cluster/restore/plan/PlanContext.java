@@ -29,6 +29,8 @@ import java.util.Optional;
  * @param consequences finds what the cluster does after a write
  * @param comparison removes what only one of two compared sides has
  * @param data decides which PVCs get their backed-up files
+ * @param dataWarnings says what is wrong with the data of a PVC
+ * @param plannedVolumes collects the entries with volume data
  * @param storage protects storage that another cluster may use
  * @param shared finds what objects share with their originals
  * @param holdBack decides what stays stopped or is omitted
@@ -52,6 +54,8 @@ record PlanContext(
         ConsequenceAnalyzer consequences,
         Sanitizer comparison,
         DataRules data,
+        DataWarnings dataWarnings,
+        PlannedVolumes plannedVolumes,
         SharedStorage storage,
         SharedWithOriginal shared,
         HoldBackRules holdBack,

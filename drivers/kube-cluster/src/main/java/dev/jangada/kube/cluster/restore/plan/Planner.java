@@ -118,6 +118,8 @@ public final class Planner {
                 consequences,
                 comparisonSanitizer(source, target, options),
                 data,
+                new DataWarnings(data, objects),
+                new PlannedVolumes(data),
                 new SharedStorage(options, origin, objects, inventory, data),
                 new SharedWithOriginal(source, options, origin, inventory::hasNamespace),
                 new HoldBackRules(options, objects, this.target, consequences),
@@ -410,16 +412,16 @@ public final class Planner {
                             Reason.of(RestoreMessage.WEBHOOKS_UNKNOWN, String.valueOf(problem.getMessage()))));
             obstacles.addAll(webhooks.obstacles());
         });
-        notes.addAll(context.data().notes());
-        context.data().obstacle().ifPresent(obstacles::add);
-        boolean writes = writer.counts().entrySet().stream()
-                .anyMatch(count -> count.getKey().writes() && count.getValue() > 0);
-        notes.addAll(context.unmet().notes(context.data().unrestored(writes)));
+        PlannedVolumes volumes = context.plannedVolumes();
+        notes.addAll(context.dataWarnings().notes());
+        notes.addAll(volumes.notes());
+        volumes.obstacle().ifPresent(obstacles::add);
+        notes.addAll(context.unmet().notes(volumes.unrestored()));
         obstacles.addAll(context.unmet().obstacles());
         return PlanHeader.builder(
                         source,
                         target.identity(),
-                        context.data().changesPlan() ? options.and(RestoreFlag.VOLUME_DATA) : options)
+                        volumes.changesPlan() ? options.and(RestoreFlag.VOLUME_DATA) : options)
                 .counts(writer.counts())
                 .leftOut(findings.leftOut())
                 .ownerKinds(findings.ownerKinds())
