@@ -430,7 +430,16 @@ class VolumeSetsTest {
               "versions":[{"name":"v1alpha1","served":true,"storage":true,
                "schema":{"openAPIV3Schema":{"type":"object","x-kubernetes-preserve-unknown-fields":true}}}]}}"""));
         cluster.kubectl("wait", "crd/applications.argoproj.io", "--for=condition=Established");
-        List<String> names = List.of("fixed", "scaled", "ignored");
+        // https://argo-cd.readthedocs.io/en/stable/user-guide/diffing/
+        Map<String, String> ignored = Map.of(
+                "ignored", "'group':'apps','kind':'Deployment','jsonPointers':['/spec/replicas']",
+                "by-jq", "'group':'*','kind':'*','name':'by-jq','jqPathExpressions':['.spec.replicas']",
+                "other-kind", "'group':'apps','kind':'StatefulSet','jsonPointers':['/spec/replicas']",
+                "other-name", "'group':'apps','kind':'Deployment','name':'web','jsonPointers':['/spec/replicas']",
+                "other-field", "'group':'apps','kind':'Deployment','jsonPointers':['/metadata/labels/replicas']");
+        List<String> names = Stream.concat(
+                        Stream.of("fixed", "scaled", "applied", "labeled"), ignored.keySet().stream())
+                .toList();
         for (String name : names) {
             cluster.apply(BackupFixture.json(PV.formatted(name)));
             cluster.apply(BackupFixture.json(PVC.formatted(name).replace("shop", "git")));
@@ -438,14 +447,23 @@ class VolumeSetsTest {
                     folder.resolve(name + ".json"),
                     WORKLOAD.formatted("Deployment", name, "other", "", name)
                                     .replace("shop", "git")
-                                    .replace("\"replicas\":0,", name.equals("scaled") ? "" : "\"replicas\":1,")
+                                    .replace("\"replicas\":0,", name.matches("scaled|labeled") ? "" : "\"replicas\":1,")
+                                    .replace("\"annotations\":{", "\"annotations\":{\"replicas\":\"many\",")
                                     .replace(
                                             "meta.helm.sh/release-name\":\"other",
                                             "argocd.argoproj.io/tracking-id\":\"" + name + ":")
                             + """
                 {"apiVersion":"argoproj.io/v1alpha1","kind":"Application","metadata":{"name":"%s","namespace":"git"},
-                 "spec":{"syncPolicy":{"automated":{"selfHeal":true}},"ignoreDifferences":[{"jsonPointers":["%s"]}]}}""".formatted(name, name.equals("ignored") ? "/spec/replicas" : "/data"));
-            cluster.kubectl("apply", "--server-side", "--field-manager=argocd-controller", "-f", manifests.toString());
+                 "spec":{"syncPolicy":{"automated":{"selfHeal":true}},"ignoreDifferences":[{%s}]}}""".formatted(
+                                            name,
+                                            ignored.getOrDefault(name, "'kind':'Secret','jsonPointers':['/data']")
+                                                    .replace('\'', '"')));
+            cluster.kubectl(
+                    "apply",
+                    "--server-side=" + !name.matches("applied|labeled"),
+                    "--field-manager=argocd-controller",
+                    "-f",
+                    manifests.toString());
         }
         var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
         own.fixture().init();
@@ -459,12 +477,12 @@ class VolumeSetsTest {
         Function<String, CliResult> restore =
                 words -> own.fixture().run(("volumes restore -n git --from=backup:latest " + words).split(" "));
 
-        for (String words : List.of("fixed", "fixed --lost")) {
+        for (String words : List.of("fixed", "fixed --lost", "applied", "other-kind", "other-name", "other-field")) {
             assertThat(restore.apply(words + " --dry-run -ojson").out())
                     .as(words)
                     .contains("known-danger");
         }
-        for (String words : List.of("fixed --force", "fixed --lost --force", "scaled", "ignored")) {
+        for (String words : List.of("fixed --force", "fixed --lost --force", "scaled", "labeled", "ignored", "by-jq")) {
             assertThat(restore.apply(words + " --dry-run -ojson").out())
                     .as(words)
                     .contains("argo-cd-")

@@ -1,11 +1,14 @@
 package dev.jangada.kube.cluster.restore.analysis;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
+import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.GroupKind;
+import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.ObjectKey;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +30,8 @@ final class GitOpsRules {
     private static final String INSTANCE = "app.kubernetes.io/instance";
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
     private static final Pattern MANAGER = Pattern.compile("argocd-.*|(kustomize|helm)-controller");
+    private static final Pattern REPLICAS_POINTER = Pattern.compile("/spec(/replicas)?");
+    private static final Pattern REPLICAS_JQ = Pattern.compile("(.*[|])?\\s*[.]spec[?]?([\\s|]*[.]replicas[?]?)?\\s*");
     private static final Pattern TRACKING_KEY = Pattern.compile(
             "argocd[.]argoproj[.]io/(tracking-id|installation-id|instance)|(kustomize|helm)[.]toolkit[.]fluxcd[.]io/name(space)?");
     /** Names appear in commands that users copy, so other text is not taken for a name. */
@@ -40,10 +45,28 @@ final class GitOpsRules {
     private final Map<String, Optional<Application>> applicationsByName = new ConcurrentHashMap<>();
     private final Map<ObjectKey, JsonNode> fluxObjects = new ConcurrentHashMap<>();
 
-    private record Application(ObjectKey key, boolean automated, boolean selfHeals, boolean ignoresReplicas) {
+    private record Application(ObjectKey key, boolean automated, boolean selfHeals, List<JsonNode> replicaExceptions) {
         /** An Application outside Argo CD's own namespace is tracked as NAMESPACE_NAME or NAMESPACE/NAME. */
         boolean isNamed(String name) {
             return key.name().equals(name) || key.path().equals(name);
+        }
+
+        /** Whether an entry of {@code ignoreDifferences} leaves the replicas of a workload alone. */
+        boolean ignoresReplicasOf(ObjectKey workload) {
+            return replicaExceptions.stream()
+                    .anyMatch(entry -> matches(
+                                    entry.path("group"), workload.groupKind().group())
+                            && matches(entry.path("kind"), workload.groupKind().kind())
+                            && isAnyOr(entry.path("namespace"), workload.namespace())
+                            && isAnyOr(entry.path("name"), workload.name()));
+        }
+
+        private static boolean matches(JsonNode pattern, String value) {
+            return !pattern.asText().isEmpty() && Glob.of(pattern.asText()).matches(value);
+        }
+
+        private static boolean isAnyOr(JsonNode field, String value) {
+            return field.asText().isEmpty() || field.asText().equals(value);
         }
     }
 
@@ -59,8 +82,22 @@ final class GitOpsRules {
                     object.key(),
                     automated.isObject() && automated.path("enabled").asBoolean(true),
                     automated.path("selfHeal").asBoolean(),
-                    spec.path("ignoreDifferences").toString().contains("replicas")));
+                    spec.path("ignoreDifferences")
+                            .valueStream()
+                            .filter(GitOpsRules::coversReplicas)
+                            .toList()));
         });
+    }
+
+    private static boolean coversReplicas(JsonNode ignored) {
+        return ignored.path("jsonPointers")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .anyMatch(REPLICAS_POINTER.asMatchPredicate())
+                || ignored.path("jqPathExpressions")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .anyMatch(REPLICAS_JQ.asMatchPredicate());
     }
 
     /** Analyzes a write of any kind. */
@@ -93,7 +130,10 @@ final class GitOpsRules {
             Optional<Application> application = application(name);
             if (application.map(Application::automated).orElse(isMarked(metadata) && mayBeManagedRemotely(write))) {
                 boolean isCertain = application
-                                .filter(found -> found.selfHeals && !(stopsForData && found.ignoresReplicas))
+                                .filter(found -> found.selfHeals
+                                        && !(stopsForData
+                                                && found.ignoresReplicasOf(
+                                                        write.entry().target())))
                                 .isPresent()
                         && overwrites(write);
                 write.add(isCertain ? ConsequenceType.ARGO_CD_SELF_HEALS : ConsequenceType.ARGO_CD_REVERTS, name);
@@ -170,13 +210,21 @@ final class GitOpsRules {
         // With a client-side apply, the manager also owns the defaults.
         return workload.path("spec").has("replicas")
                 && (applied.isTextual()
-                        ? applied.asText().contains("\"replicas\":")
+                        ? setsReplicas(applied.asText())
                         : workload.at("/metadata/managedFields")
                                 .valueStream()
                                 .anyMatch(entry ->
                                         MANAGER.matcher(entry.path("manager").asText())
                                                         .matches()
                                                 && entry.at("/fieldsV1/f:spec").has("f:replicas")));
+    }
+
+    private static boolean setsReplicas(String manifest) {
+        try {
+            return Json.mapper().readTree(manifest).path("spec").hasNonNull("replicas");
+        } catch (JsonProcessingException notWrittenByApply) {
+            return false;
+        }
     }
 
     /** Argo CD and Flux can run in another cluster. Their marks then count if they were set in the target. */
