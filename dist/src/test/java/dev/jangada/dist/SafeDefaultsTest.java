@@ -49,7 +49,6 @@ final class SafeDefaultsTest {
     private static final String RESTORE = "restore --from backup:latest -n shop --yes";
     private static final String COPY = RESTORE + " --namespace-mapping shop=staging";
     private static final String HOST = "shop.example.org";
-    private static final int FAILED = 1;
     private static final int USAGE = 2;
     private static final int INCOMPLETE = 3;
     private static final int REFUSED = 5;
@@ -59,7 +58,6 @@ final class SafeDefaultsTest {
     private final WebShop staging = new WebShop(lab, "staging");
 
     private Path home;
-    private boolean usesJobs;
     private SoftAssertions softly;
     private List<String> rowsBeforeBackup;
     private List<String> rowsAfterBackup;
@@ -73,7 +71,6 @@ final class SafeDefaultsTest {
     /** The administrator has a new workstation, with a kubeconfig and SSH access. */
     @BeforeEach
     void openShop(@TempDir Path folder) throws IOException {
-        usesJobs = false;
         home = folder;
         softly = new SoftAssertions();
         write(".kube/config", Files.readString(lab.cluster().kubeconfig()));
@@ -151,7 +148,6 @@ final class SafeDefaultsTest {
     /** Follows docs/en/helm.md. */
     @Test
     void withTheChart() throws IOException {
-        usesJobs = true;
         try (S3Gateway s3 = S3Gateway.startAt(lab.cluster().host("node1"))) {
             lab.importImage(PackageHost.find(".oci.tar"));
             s3.createBucket("backups");
@@ -252,9 +248,7 @@ final class SafeDefaultsTest {
             List<String> merge = List.of("env", both, Parts.path("kubectl").toString(), "config", "view", "--flatten");
             Files.writeString(kubeconfig, CommandResult.of(merge, new byte[0]).orFail());
 
-            // The plan finds that SSH cannot reach the cluster. That no Job can run there shows only when one is
-            // started.
-            softly.assertThat(jangada(rehearsal)).as(rehearsal).isEqualTo(usesJobs ? FAILED : REFUSED);
+            softly.assertThat(jangada(rehearsal)).as(rehearsal).isEqualTo(REFUSED);
             softly.assertThat(get(disposable, "namespace/shop", ".metadata.name"))
                     .isEmpty();
             exits(0, rehearsal + " --no-volumes");

@@ -84,7 +84,7 @@ public final class TargetNodes implements AutoCloseable {
         } catch (RuntimeException e) {
             close();
             throw e instanceof Problem problem && !Interruption.caused(problem)
-                    ? new Problem(problem, ExitCode.FAILED, ApplyMessage.NO_JOBS_FOR_DATA, problem)
+                    ? new Problem(problem, ExitCode.REFUSED, ApplyMessage.NO_JOBS_FOR_DATA, problem)
                     : e;
         }
     }
