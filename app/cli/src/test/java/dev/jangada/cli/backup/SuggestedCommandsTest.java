@@ -9,6 +9,7 @@ import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.Evidence.Kind;
 import dev.jangada.backup.evidence.Evidence.Verdict;
 import dev.jangada.backup.evidence.EvidenceStore;
+import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.schedule.RunStatus;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -233,6 +235,35 @@ class SuggestedCommandsTest {
         }
         assertThat(advice.follow(FindingType.REHEARSAL_FAILED)).contains("the cause of rehearsal");
         assertThat(advice.follow(FindingType.CHANGES_PROOF_FAILED)).contains("the cause of changes");
+    }
+
+    @Test
+    void aBackupIsKeptForARestoreThatAnotherMachineHasAbandoned() throws IOException {
+        Id id = Id.parse(user.makeOlder(backUp(), Duration.ofDays(40)));
+        var _ = backUp();
+        beginRestore(id, "running", Duration.ofHours(1));
+        assertThat(advice.finding(FindingType.KEPT_FOR_OPERATION)).isEmpty();
+
+        beginRestore(id, "abandoned", Duration.ofDays(39));
+
+        assertThat(advice.finding(FindingType.KEPT_FOR_OPERATION).orElseThrow())
+                .contains(id.brief(), "restore abandoned");
+        advice.solve(FindingType.KEPT_FOR_OPERATION);
+    }
+
+    private void beginRestore(Id source, String restore, Duration ago) {
+        try (Repository repository = user.open()) {
+            Backup backup =
+                    Backup.of(source, repository.snapshots().load(source)).orElseThrow();
+            var use = new SourceUse(
+                    new SourceUse.Operation(SourceUse.Type.RESTORE, restore),
+                    Evidence.Subject.of(backup),
+                    Instant.now().minus(ago),
+                    Optional.empty(),
+                    false,
+                    Set.of());
+            var _ = new EvidenceStore(repository).addUse(use, "test");
+        }
     }
 
     /** Stores what a recorder does that sees no change after a revision. */

@@ -151,7 +151,7 @@ public record BackupStatus(
                 time,
                 ListedBackups.of(repository, all, time),
                 verifications,
-                RestoreHistory.of(evidence, cluster),
+                RestoreHistory.of(evidence, cluster, all),
                 recorder,
                 recorderUnknown,
                 reader.volumes().of(repository, snapshots, time, evidence.last(Kind.VOLUMES, cluster)),

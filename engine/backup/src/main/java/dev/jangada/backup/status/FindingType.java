@@ -160,6 +160,7 @@ public enum FindingType {
     NEVER_VERIFIED(degraded(BACKUPS).of(Layer.VERIFICATION)),
     VERIFIED_TOO_OLD(degraded(BACKUPS).of(Layer.VERIFICATION)),
     REHEARSAL_FAILED(note(BACKUPS)),
+    KEPT_FOR_OPERATION(note(BACKUPS)),
 
     // Scheduled runs
     RUN_NOT_WELL(degraded(BACKUPS).of(Layer.SCHEDULE)),

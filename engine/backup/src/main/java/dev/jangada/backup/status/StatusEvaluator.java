@@ -1,6 +1,7 @@
 package dev.jangada.backup.status;
 
 import dev.jangada.backup.Backups;
+import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.BackedUpServer;
 import dev.jangada.backup.format.Backup;
@@ -16,6 +17,7 @@ import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.format.Id;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -34,6 +36,9 @@ final class StatusEvaluator {
 
     private static final Duration SEND_TIMEOUT = Duration.ofMinutes(10);
     private static final int MOST_NAMES = 5;
+
+    /** An operation that was started earlier is unlikely to be running. */
+    private static final Duration MAX_OPERATION_TIME = Duration.ofDays(1);
 
     private static final Set<FindingType> HEALABLE = Set.of(
             FindingType.DAMAGE_FOUND,
@@ -295,6 +300,9 @@ final class StatusEvaluator {
                 || (backups.vanished().hasRewritten() && !backups.vanished().hasVanished());
         damaged(backups);
         clocks(backups);
+        backups.restores().uses().stream()
+                .filter(use -> use.since().plus(MAX_OPERATION_TIME).isBefore(now))
+                .forEach(this::abandoned);
         backups.locks().ifPresent(locks -> findings.addAll(locks.findings(order.next())));
         // If the check of the volumes has found it, that has a finding already.
         backups.openDamage()
@@ -356,6 +364,11 @@ final class StatusEvaluator {
                         seconds(entry.begun()),
                         auditReport(entry.begun(), order.next())));
         order.verifiedMaxAge().ifPresent(maxAge -> lastVerified(backups, complete, maxAge));
+    }
+
+    private void abandoned(SourceUse use) {
+        String id = Id.parse(use.backup().id()).brief();
+        add(FindingType.KEPT_FOR_OPERATION, id, use.operation().name(), seconds(use.since()), next("unpin", id));
     }
 
     private void lastVerified(BackupStatus backups, Backup complete, AgeLimit maxAge) {
