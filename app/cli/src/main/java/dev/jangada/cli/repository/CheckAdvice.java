@@ -3,6 +3,7 @@ package dev.jangada.cli.repository;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.operations.access.CopyAdvice;
+import dev.jangada.operations.forget.RemovableBackups;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.maintenance.DamageRemedy;
 import dev.jangada.problem.Message;
@@ -18,17 +19,31 @@ import java.util.stream.Stream;
 record CheckAdvice(
         Jangada jangada, RepositoryAccessOptions access, Repository repository, CheckRepository.Result result) {
 
-    /** The next check names the others. */
-    private static final int MAX_IDS = 10;
-
     void print(CheckRepository.Part part) {
         Optional<Problem> ofIndex = part.report().remedy(part.location());
         if (ofIndex.isPresent()) {
             warn(ofIndex.get());
             return;
         }
-        DamageRemedy.of(access.cluster(jangada), repository, result, part)
-                .forEach(remedy -> jangada.terminal().note(message(remedy.step()), command(remedy)));
+        DamageRemedy.of(access.cluster(jangada), repository, result, part).forEach(this::print);
+    }
+
+    private void print(DamageRemedy remedy) {
+        if (remedy.step() != DamageRemedy.Step.FORGET && remedy.step() != DamageRemedy.Step.FORGET_LAST) {
+            jangada.terminal().note(message(remedy.step()), command(remedy));
+            return;
+        }
+        RemovableBackups removable = RemovableBackups.of(access.cluster(jangada), repository, remedy);
+        if (!removable.ids().isEmpty()) {
+            jangada.terminal()
+                    .note(
+                            message(remedy.step()),
+                            command(new DamageRemedy(remedy.step(), removable.ids(), remedy.otherCluster())));
+        }
+        removable
+                .refusal()
+                .ifPresent(refusal -> warn(new Problem(
+                        refusal, refusal.exitCode(), RepositoryCommandMessage.CHECK_FORGET_REFUSED, refusal)));
     }
 
     /** Prints a problem, with commands for the checked repository. */
@@ -96,7 +111,7 @@ record CheckAdvice(
     private String here(List<String> ids, String... words) {
         return access.followUp(
                 jangada,
-                Stream.of(Stream.of("jangada"), Stream.of(words), ids.stream().limit(MAX_IDS))
+                Stream.of(Stream.of("jangada"), Stream.of(words), ids.stream())
                         .flatMap(some -> some)
                         .toArray(String[]::new));
     }

@@ -170,6 +170,21 @@ class DamageAdviceTest {
     }
 
     @Test
+    void noRemovalIsAdvisedThatAPinRefuses() throws IOException {
+        begin(Place.ALONE);
+        var _ = damage(Target.OLD_DATA, false);
+        String id;
+        try (Repository repository = open()) {
+            id = backups(repository).reversed().get(1).id().brief();
+        }
+        user.must("backup", "pin", id);
+
+        followUntilQuiet();
+
+        assertThat(followed).as("%s", transcript).containsExactly("backup unpin " + id, "backup forget " + id, "backup prune");
+    }
+
+    @Test
     void theLastBackupOfADeletedVolumeIsNotAdvisedToBeMadeAgain() throws IOException {
         begin(Place.ALONE);
         var _ = new StoredVolumes(user).backUp(Instant.now(), List.of("shop/media"), List.of());
@@ -274,10 +289,6 @@ class DamageAdviceTest {
         CliResult ran = run(command);
         if (ran.code() == ExitCode.REFUSED.code() && (ran.out() + ran.err()).contains("--force")) {
             ran = run(command + " --force");
-        } else if (ran.code() == ExitCode.REFUSED.code() && ran.err().contains("--accept uncompared")) {
-            // What is left of a damaged backup is held, because the next one could not be compared with it.
-            follow(ran.err());
-            ran = run(command);
         }
         assertThat(ran.code()).as("%s", transcript).isIn(ExitCode.DONE.code(), ExitCode.INCOMPLETE.code());
     }
