@@ -1,20 +1,15 @@
 package dev.jangada.volumes.restore;
 
 import dev.jangada.filetree.DatabaseKind;
-import dev.jangada.filetree.StoredTree;
-import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Warning;
-import dev.jangada.repository.format.NodeType;
 import dev.jangada.volumes.database.DatabaseServer;
-import dev.jangada.volumes.database.LiveCopies;
 import dev.jangada.volumes.database.Postgresql;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
-import dev.jangada.volumes.store.VolumeRecord;
 import dev.jangada.volumes.store.VolumeStore;
 import dev.jangada.volumes.store.VolumeSummary;
 import java.io.IOException;
@@ -38,9 +33,7 @@ import java.util.stream.Stream;
 /** Warns of volume backups that are each consistent, and may not work together. It also judges those of earlier releases. */
 public final class UnfitCopies {
 
-    /** Data directories are near the top. */
-    private static final int MAX_DIRECTORIES = 50;
-
+    private static final String ETCD_DATA = "snap/db";
     private static final String GALERA_FILE = "grastate[.]dat";
     private static final Pattern MAY_BOOTSTRAP = Pattern.compile("safe_to_bootstrap: *1");
 
@@ -50,33 +43,30 @@ public final class UnfitCopies {
 
     /** The servers whose log can be on a volume of its own. */
     private static final List<Layout> LAYOUTS = List.of(
-            new Layout(DatabaseKind.POSTGRESQL, "PG_VERSION", "archive_status", List.of("pg_wal/archive_status")),
-            new Layout(
-                    DatabaseKind.MYSQL,
-                    "ibdata1|mysql[.]ibd",
-                    "ib_logfile0|#ib_redo[0-9]+",
-                    List.of("ib_logfile0", "#innodb_redo/#ib_redo1")),
-            new Layout(
-                    DatabaseKind.MONGODB,
-                    "WiredTiger",
-                    "WiredTigerLog[.][0-9]+",
-                    List.of("journal/WiredTigerLog.0000000001")));
+            new Layout(DatabaseKind.POSTGRESQL, "PG_VERSION", "archive_status"),
+            new Layout(DatabaseKind.MYSQL, "ibdata1|mysql[.]ibd", "ib_logfile0|#ib_redo[0-9]+"),
+            new Layout(DatabaseKind.MONGODB, "WiredTiger", "WiredTigerLog[.][0-9]+"),
+            new Layout(DatabaseKind.ETCD, ETCD_DATA, "[0-9a-f]{16}-[0-9a-f]{16}[.]wal"));
 
-    /**
-     * The names of files that show the data and the log of a server.
-     *
-     * @param usualLogs where the log is in the data directory, unless it has its own volume
-     */
-    private record Layout(DatabaseKind kind, String data, String log, List<String> usualLogs) {}
+    /** The ends of the paths that show the data and the log of a server. */
+    private record Layout(DatabaseKind kind, String data, String log) {}
 
     /**
      * One of the restored volumes.
      *
+     * @param database the product whose files it has
      * @param pod the name of a Pod that used it
      * @param isClient whether only the image of that Pod has shown its database
      * @param isWal whether it has the write-ahead log of a server, without its data
      */
-    record Part(VolumeSummary summary, Origin origin, String pod, boolean isStandby, boolean isClient, boolean isWal) {
+    record Part(
+            VolumeSummary summary,
+            Origin origin,
+            Optional<String> database,
+            String pod,
+            boolean isStandby,
+            boolean isClient,
+            boolean isWal) {
 
         String name() {
             return summary.name().toString();
@@ -114,7 +104,7 @@ public final class UnfitCopies {
         /** Whether one has the data of a server, and the other its log. Two data directories may be a database and a copy of it. */
         boolean sharesServerWith(Part other) {
             return instance().equals(other.instance())
-                    && summary.database().equals(other.summary.database())
+                    && database.equals(other.database)
                     && isWal != other.isWal
                     && !isClient
                     && !other.isClient;
@@ -159,9 +149,9 @@ public final class UnfitCopies {
     public static List<Finding> find(VolumeStore store, Collection<VolumeBackup> backups) {
         var findings = new ArrayList<Finding>();
         backups.stream()
-                .filter(backup -> lacksExcludedLog(store, backup))
+                .filter(backup -> ExcludedParts.areMissingIn(store, backup))
                 .forEach(backup -> findings.add(
-                        new Finding(VolumeRestoreWarning.LOG_WAS_EXCLUDED, new TreeSet<>(Set.of(backup.name())))));
+                        new Finding(VolumeRestoreWarning.PART_WAS_EXCLUDED, new TreeSet<>(Set.of(backup.name())))));
         for (List<VolumeBackup> namespace : backups.stream()
                 .filter(VolumeBackup::hasFiles)
                 .collect(Collectors.groupingBy(backup -> backup.name().namespace(), TreeMap::new, Collectors.toList()))
@@ -170,9 +160,7 @@ public final class UnfitCopies {
                     && namespace.stream()
                             .anyMatch(backup -> backup.summary().database().isPresent())) {
                 galera(store, namespace).ifPresent(findings::add);
-                findings.addAll(of(namespace.stream()
-                        .flatMap(backup -> part(store, backup).stream())
-                        .toList()));
+                findings.addAll(of(parts(store, namespace)));
             }
         }
         return findings;
@@ -180,13 +168,12 @@ public final class UnfitCopies {
 
     /** For the volumes of a namespace that have only the data or only the log of a server, those with the rest. */
     public static Map<VolumeName, List<VolumeName>> restOfServers(VolumeStore store, List<VolumeBackup> namespace) {
+        boolean hasEtcd = hasEtcd(namespace);
         List<VolumeBackup> servers = namespace.stream()
-                .filter(backup -> backup.hasFiles() && layout(backup).isPresent())
+                .filter(backup ->
+                        backup.hasFiles() && (hasEtcd || layout(backup).isPresent()))
                 .toList();
-        List<Part> parts = servers.stream()
-                .filter(_ -> servers.size() > 1)
-                .flatMap(backup -> part(store, backup).stream())
-                .toList();
+        List<Part> parts = servers.size() > 1 ? parts(store, servers) : List.of();
         return parts.stream()
                 .collect(Collectors.toMap(
                         part -> part.summary().name(),
@@ -206,31 +193,6 @@ public final class UnfitCopies {
         return layout(backup)
                 .filter(layout -> !has(store, backup, layout.data) && has(store, backup, layout.log))
                 .isPresent();
-    }
-
-    /** Release 1.2.0 did not mark such a backup as unprotected. One with excluded paths has a warning, which spares the others a read. */
-    private static boolean lacksExcludedLog(VolumeStore store, VolumeBackup backup) {
-        Layout layout = layout(backup).orElse(null);
-        if (layout == null
-                || !backup.hasFiles()
-                || backup.warnings() == 0
-                || backup.summary().isUnprotected()) {
-            return false;
-        }
-        try {
-            VolumeRecord record = store.record(backup);
-            return !record.excluded().isEmpty()
-                    && record.claim()
-                            .filter(claim -> LiveCopies.areAccepted(claim, List.of()))
-                            .isEmpty()
-                    && !has(store, backup, layout.log)
-                    && locate(store, backup, layout.data).stream()
-                            .map(file -> file.substring(1, file.lastIndexOf('/') + 1))
-                            .flatMap(directory -> layout.usualLogs.stream().map(directory::concat))
-                            .anyMatch(log -> record.excluded().covers(TreePath.of(log)));
-        } catch (Problem reportedByTheRestore) {
-            return false;
-        }
     }
 
     /** Members wait for each other, unless one was the last to stop. A single one joins those that have survived. */
@@ -255,14 +217,35 @@ public final class UnfitCopies {
         }
     }
 
+    private static boolean hasEtcd(List<VolumeBackup> backups) {
+        return backups.stream()
+                .anyMatch(backup -> backup.summary().database().equals(Optional.of(DatabaseKind.ETCD.title())));
+    }
+
+    /** A backup recognizes etcd only by its log, so the other volumes are searched for its data. */
+    private static List<Part> parts(VolumeStore store, List<VolumeBackup> namespace) {
+        boolean hasEtcd = hasEtcd(namespace);
+        return namespace.stream()
+                .flatMap(backup -> part(
+                        store,
+                        backup,
+                        backup.summary()
+                                .database()
+                                .or(() -> Optional.of(DatabaseKind.ETCD.title())
+                                        .filter(_ -> hasEtcd && has(store, backup, ETCD_DATA))))
+                        .stream())
+                .toList();
+    }
+
     /** Empty if no Pod used it. */
-    private static Optional<Part> part(VolumeStore store, VolumeBackup backup) {
+    private static Optional<Part> part(VolumeStore store, VolumeBackup backup, Optional<String> database) {
         try {
             return store.record(backup)
                     .pod()
                     .map(pod -> new Part(
                             backup.summary(),
                             backup.origin(),
+                            database,
                             pod.pod(),
                             backup.summary().membership().isStandby()
                                     || has(store, backup, DatabaseKind.POSTGRESQL, Postgresql.STANDBY_FILES),
@@ -335,23 +318,12 @@ public final class UnfitCopies {
         return locate(store, backup, names).isPresent();
     }
 
-    private static Optional<String> locate(VolumeStore store, VolumeBackup backup, String names) {
+    private static Optional<String> locate(VolumeStore store, VolumeBackup backup, String ends) {
+        Pattern wanted = Pattern.compile(".*/(" + ends + ")", Pattern.DOTALL);
         try {
-            StoredTree files = store.content(backup).files();
-            Pattern wanted = Pattern.compile(names);
-            var directories = new ArrayList<>(List.of(""));
-            var found = new ArrayList<String>();
-            for (int i = 0; i < directories.size() && found.isEmpty(); i++) {
-                String directory = directories.get(i);
-                files.list(directory, node -> {
-                    if (wanted.matcher(node.name()).matches()) {
-                        found.add(directory + "/" + node.name());
-                    } else if (node.type() == NodeType.DIRECTORY && directories.size() < MAX_DIRECTORIES) {
-                        directories.add(directory + "/" + node.name());
-                    }
-                });
-            }
-            return found.stream().findFirst();
+            return TopDirectories.find(
+                    store.content(backup).files(),
+                    (path, _) -> wanted.matcher(path).matches());
         } catch (Problem reportedByTheRestore) {
             return Optional.empty();
         }

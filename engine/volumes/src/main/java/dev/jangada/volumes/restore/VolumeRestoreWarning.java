@@ -9,7 +9,7 @@ public enum VolumeRestoreWarning implements Warning {
     SERVER_VOLUME_LEFT_OUT(Outcome.HELD_BACK),
     SERVER_VOLUME_SURVIVES(Outcome.HELD_BACK),
     SERVER_VOLUMES_APART(Outcome.HELD_BACK),
-    LOG_WAS_EXCLUDED(Outcome.HELD_BACK),
+    PART_WAS_EXCLUDED(Outcome.HELD_BACK),
     ONLY_DUMP_IS_CONSISTENT(Outcome.HELD_BACK),
     /** An empty volume makes only some servers clone their primary. */
     STANDBY_AHEAD(Outcome.HELD_BACK),

@@ -48,6 +48,7 @@ final class UnfitCopiesTest {
                         Optional.of(Instant.EPOCH).filter(_ -> flags.contains("other-run")),
                         Optional.empty(),
                         "test"),
+                Optional.of(fields[1]).filter(product -> !product.isEmpty()),
                 fields[0],
                 fields[0].equals("standby"),
                 flags.contains("client"),

@@ -1,5 +1,6 @@
 package dev.jangada.cli.volumes.data;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.CreateProgress;
@@ -12,6 +13,7 @@ import dev.jangada.backup.hosts.Workstation;
 import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.kube.model.Json;
+import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.lab.source.FakeSource;
 import dev.jangada.problem.Remark;
@@ -21,6 +23,7 @@ import dev.jangada.repository.backend.LocalBackend;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.lock.LockTiming;
 import dev.jangada.repository.write.DirectoryWriter;
+import dev.jangada.volumes.plan.PathExclusions;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Membership;
 import dev.jangada.volumes.store.Origin;
@@ -51,9 +54,13 @@ import java.util.OptionalLong;
  * time, {@code media/logo.png} with {@link #LOGO}, and a link. Names that end in {@code .statefulset} are dumps. One that ends in {@code .pod} is a built-in dump of the volume {@code mongo}, which is paused in runs without it.
  * The volume {@code sqlite} is an unprotected database, and {@code emptied} counts as empty from its second backup on. Those that begin with {@code galera} are paused members of a Galera cluster, which {@code galera-last} may bootstrap.
  * {@code pgdata} and {@code pgwal} have the data and the log of one PostgreSQL server, and {@code mydata} and {@code mylog} those of a
- * MySQL Deployment, whose Pod has another name in each backup. {@code pgdata-no-NAME} excludes {@code pg_NAME}, as release 1.2.0 recorded it.
+ * MySQL Deployment, whose Pod has another name in each backup. {@code etcddata} and {@code etcdwal} are the two
+ * volumes of an etcd.
+ *
+ * @param ofSettings the paths that the settings exclude. As in release 1.2.0, no exclusion makes a volume unprotected
+ * @param annotation the paths that each PVC excludes
  */
-public record StoredVolumes(BackupFixture fixture, Selection selection) {
+public record StoredVolumes(BackupFixture fixture, Selection selection, ExcludedPaths ofSettings, String annotation) {
 
     static final byte[] LOGO = {(byte) 0x89, 'P', 'N', 'G', 0, (byte) 0xff, '\r', '\n'};
     static final Duration READING = Duration.ofMinutes(10);
@@ -61,6 +68,10 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
 
     public StoredVolumes(BackupFixture fixture) {
         this(fixture, Selection.ALL);
+    }
+
+    public StoredVolumes(BackupFixture fixture, Selection selection) {
+        this(fixture, selection, ExcludedPaths.NONE, "");
     }
 
     Repository open() {
@@ -177,7 +188,7 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
         return volume + " at " + backupTime.plusSeconds(60) + "\n";
     }
 
-    private static VolumeRun.Stored write(
+    private VolumeRun.Stored write(
             VolumeStore store,
             Origin origin,
             VolumeName name,
@@ -186,7 +197,7 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
             boolean hasBuiltInDump) {
         boolean isDump = name.name().contains(".");
         boolean isGalera = name.name().startsWith("galera");
-        boolean isPostgres = name.name().matches("pgdata.*|pgwal");
+        boolean isPostgres = name.name().matches("pgdata|pgwal");
         boolean isMysql = name.name().matches("mydata|mylog");
         String pod = isMysql
                 ? "my-5d8f7c6b9-bcdf" + (4 + store.runs().list(Optional.empty()).size())
@@ -194,7 +205,8 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
         Optional<String> database = Optional.of("MongoDB")
                 .filter(_ -> name.name().matches("mongo|.*\\.pod"))
                 .or(() -> Optional.of("MySQL/MariaDB").filter(_ -> isGalera || isMysql))
-                .or(() -> Optional.of("PostgreSQL").filter(_ -> isPostgres));
+                .or(() -> Optional.of("PostgreSQL").filter(_ -> isPostgres))
+                .or(() -> Optional.of("etcd").filter(_ -> name.name().equals("etcdwal")));
         String header = name.name().equals("pg.statefulset") ? "--\n-- PostgreSQL database cluster dump\n" : "";
         byte[] motd = (header + motd(name.toString(), started.minusSeconds(60))).getBytes(StandardCharsets.UTF_8);
         var file = new NodeAttributes(0640, started, started, started, 999, 2000, "", "");
@@ -219,11 +231,19 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
                     if (isMysql) {
                         data.file(name.name().equals("mydata") ? "ibdata1" : "ib_logfile0", file, LOGO);
                     }
-                    if (name.name().startsWith("pgdata")) {
+                    if (name.name().equals("pgdata")) {
                         data.file("PG_VERSION", file, LOGO);
                     } else if (isPostgres) {
                         data.directory("archive_status", NodeAttributes.of(0700, started))
                                 .close();
+                    }
+                    if (name.name().equals("etcdwal")) {
+                        data.file("0000000000000000-0000000000000000.wal", file, LOGO);
+                    } else if (name.name().equals("etcddata")) {
+                        try (DirectoryWriter member = data.directory("member", NodeAttributes.of(0700, started));
+                                DirectoryWriter snap = member.directory("snap", NodeAttributes.of(0700, started))) {
+                            snap.file("db", file, LOGO);
+                        }
                     }
                     data.file("motd.txt", file, motd);
                     data.symlink("link\033[2J", NodeAttributes.of(0777, started), "/etc/passwd");
@@ -249,19 +269,23 @@ public record StoredVolumes(BackupFixture fixture, Selection selection) {
                     Membership.NONE);
             List<StoredDump> dumps =
                     isDump ? List.of(new StoredDump("dump.sql", "db-0", "db", motd.length, true)) : List.of();
+            ObjectNode claim = Json.object().put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
+            claim.putObject("metadata")
+                    .put("name", name.name())
+                    .putObject("annotations")
+                    .put("jangada.dev/exclude-paths", annotation);
             return writer.finish(new VolumeRecord(
                     summary,
-                    Optional.empty(),
+                    Optional.of(KubeObject.of(claim)).filter(_ -> !annotation.isEmpty()),
                     Optional.empty(),
                     "node1",
-                    Optional.of(new PodConstraints(pod, Json.object())).filter(_ -> isPostgres || isMysql),
+                    Optional.of(new PodConstraints(pod, Json.object()))
+                            .filter(_ -> isPostgres || isMysql || name.name().startsWith("etcd")),
                     0,
                     "",
                     dumps,
                     warnings,
-                    name.name().startsWith("pgdata-no-")
-                            ? ExcludedPaths.of(List.of("pg_" + name.name().substring(10)))
-                            : ExcludedPaths.NONE,
+                    PathExclusions.of(ofSettings, claim),
                     Optional.empty()));
         }
     }

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.cli.serve.RunningPages;
+import dev.jangada.filetree.ExcludedPaths;
+import dev.jangada.kube.model.Selection;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.source.FakeSource;
@@ -296,7 +298,7 @@ class VolumeSetsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"pgdata, pgwal", "mydata, mylog"})
+    @CsvSource({"pgdata, pgwal", "mydata, mylog", "etcddata, etcdwal"})
     void theDataAndTheLogOfADatabaseAreRestoredOnlyTogether(String data, String log, @TempDir Path folder)
             throws IOException {
         cluster.apply(BackupFixture.json(NAMESPACE.replace("shop", "ledger")));
@@ -501,10 +503,23 @@ class VolumeSetsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"pgdata-no-wal, true", "pgdata-no-log, false"})
-    void anEarlierBackupWithoutItsLogIsKnownToBeBad(String volume, boolean isBad, @TempDir Path folder)
+    @CsvSource({
+        "pgdata, pg_wal, '', true",
+        "pgdata, **/base, '', true",
+        "pgdata, '', base/16384, true",
+        "pgdata, pg_log, **/*.tmp, false",
+        "mydata, **/*.ibd, '', true",
+        "mydata, '', sessions, true",
+        "mydata, node_modules, logs, false"
+    })
+    void anEarlierBackupWithoutAPartOfItsDatabaseIsKnownToBeBad(
+            String volume, String ofSettings, String annotation, boolean isBad, @TempDir Path folder)
             throws IOException {
-        var own = new StoredVolumes(BackupFixture.onDirectory(folder, cluster));
+        var own = new StoredVolumes(
+                BackupFixture.onDirectory(folder, cluster),
+                Selection.ALL,
+                ExcludedPaths.of(ofSettings.isEmpty() ? List.of() : List.of(ofSettings)),
+                annotation);
         own.fixture().init();
         var _ = own.backUp(
                 Instant.now().minus(Duration.ofHours(1)),
@@ -517,7 +532,7 @@ class VolumeSetsTest {
                 .run(("volumes restore uploads -n shop --dry-run --from=backup:latest --source-pvc=" + volume)
                         .split(" "));
 
-        assertThat(result.err().contains("lacks the log")).as(result.err()).isEqualTo(isBad);
+        assertThat(result.err().contains("is not protected")).as(result.err()).isEqualTo(isBad);
         assertThat(result.out().contains("shop/uploads")).isNotEqualTo(isBad);
     }
 
