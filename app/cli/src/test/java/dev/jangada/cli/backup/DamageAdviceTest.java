@@ -181,7 +181,9 @@ class DamageAdviceTest {
 
         followUntilQuiet();
 
-        assertThat(followed).as("%s", transcript).containsExactly("backup unpin " + id, "backup forget " + id, "backup prune");
+        assertThat(followed)
+                .as("%s", transcript)
+                .containsExactly("backup unpin " + id, "backup forget " + id, "backup prune");
     }
 
     @Test

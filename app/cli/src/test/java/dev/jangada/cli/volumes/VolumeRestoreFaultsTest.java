@@ -274,6 +274,36 @@ final class VolumeRestoreFaultsTest {
     }
 
     @Test
+    void aWorkloadStaysStoppedIfItsNodeHasLostADirectoryWithoutABackup() {
+        String content = files.create("local-path");
+        String[] volumes = lab.kubectl("get", "pvc", "-n", SHOP, "--output=jsonpath={.items[*].spec.volumeName}")
+                .split(" ");
+        for (String volume : volumes) {
+            lab.kubectl(
+                    "patch",
+                    "pv",
+                    volume,
+                    "--patch={\"metadata\":{\"labels\":{\"created\":\"manually\"}},\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}");
+        }
+        trial.succeeds("backup", "create", "--no-volumes");
+        try {
+            deleteTheNamespace();
+            trial.restore();
+            assertThat(files.listingAtStart()).isEqualTo(content);
+
+            deleteTheNamespace();
+            onNode("rm -r " + VolumeLab.LOCAL_PATH + "/" + volumes[0] + "_*");
+
+            assertThat(trial.exits(3, "restore", "--from=backup:latest", "-n", SHOP, "--yes"))
+                    .containsIgnoringWhitespaces("their directory on the node is missing or empty", volumes[0]);
+            assertThat(lab.kubectl("get", "statefulset/files", "-n", SHOP, "--output=jsonpath={.spec.replicas}"))
+                    .isEqualTo("0");
+        } finally {
+            onNode("rm -rf " + VolumeLab.LOCAL_PATH + "/" + volumes[1] + "_*");
+        }
+    }
+
+    @Test
     void theWebUiShowsTheProgressOfTheDataAndResumesAFailedWrite() {
         backUp("local-path");
         lab.deleteNamespace(SHOP);

@@ -4,6 +4,7 @@ import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.ExistingPolicy;
 import dev.jangada.kube.cluster.restore.FingerprintKey;
+import dev.jangada.kube.cluster.restore.NodeDirectories;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanEntry;
 import dev.jangada.kube.cluster.restore.ReducedPlan;
@@ -83,7 +84,14 @@ final class ObjectCopier {
                 : request.options().with(ExistingPolicy.RECREATE).and(RestoreFlag.PRUNE);
         RequiredNamespaces.check(options, source, target);
         var planner = new Planner(
-                source, target, options, new VersionConverter(), RestoreTransform.of(options, source), key, volumes);
+                source,
+                target,
+                options,
+                new VersionConverter(),
+                RestoreTransform.of(options, source),
+                key,
+                volumes,
+                NodeDirectories.UNKNOWN);
         Plan plan = planner.plan(folder);
         planner.gaps().stream().findFirst().ifPresent(gap -> {
             throw new Problem(ExitCode.FAILED, MoveMessage.MOVE_NOT_READ, gap.name(), gap.problem());

@@ -1,5 +1,7 @@
 package dev.jangada.operations.restore;
 
+import dev.jangada.kube.cluster.LiveSource;
+import dev.jangada.kube.cluster.restore.NodeDirectories;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
@@ -12,6 +14,7 @@ import dev.jangada.kube.dump.convert.VersionConverter;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.jobs.JobNodes;
 import dev.jangada.operations.source.ClusterStateSource;
 import dev.jangada.operations.source.KnownFailures;
 import dev.jangada.operations.source.MonitoredSource;
@@ -25,6 +28,7 @@ import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** A restore that is about to be planned: its source and its target are open. Whoever plans it gets both; else they are closed with it. */
@@ -108,7 +112,7 @@ public final class RestoreDraft implements AutoCloseable {
             RestoreFolder folder, RestoreOptions chosen, ReadProgress progress, boolean allowPartial) {
         RestoreOptions options = chosen.withMappedServices();
         boolean isPlanned = false;
-        try {
+        try (TargetDirectories directories = directories().orElse(null)) {
             RequiredNamespaces.check(options, source, target);
             List<Reason> notes = source
                     .as(ClusterStateSource.class)
@@ -126,7 +130,8 @@ public final class RestoreDraft implements AutoCloseable {
                     new VersionConverter(),
                     transform,
                     restores.key(),
-                    withVolumeData.flatMap(cluster -> SourceData.of(cluster, source, target, options)));
+                    withVolumeData.flatMap(cluster -> SourceData.of(cluster, source, target, options)),
+                    Objects.requireNonNullElse(directories, NodeDirectories.UNKNOWN));
             Plan plan = planner.plan(folder, notes);
             // Only when all objects have been read is known which are partial.
             source.as(PartialObjectsSource.class)
@@ -139,6 +144,13 @@ public final class RestoreDraft implements AutoCloseable {
                 discard(folder);
             }
         }
+    }
+
+    /** Planning must not create a Job. */
+    private Optional<TargetDirectories> directories() {
+        return withVolumeData
+                .filter(cluster -> JobNodes.of(cluster).isEmpty())
+                .flatMap(cluster -> target.as(LiveSource.class).map(live -> new TargetDirectories(cluster, live)));
     }
 
     /** Deletes the folder of a restore that has no plan; what is left is only that. */

@@ -131,6 +131,41 @@ class StorageMatrixTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"NAMESPACE_DELETED", "PVC_AND_PV_DELETED"})
+    void noWorkloadStartsOnADirectoryThatItsNodeHasLost(Accident accident) {
+        for (StorageKind kind : List.of(StorageKind.LOCAL_PATH, StorageKind.NFS_SUBDIR)) {
+            ObjectNode storageClass = kind.storageClass("Retain");
+            var world = new World(
+                    storageClass,
+                    kind.claim("1"),
+                    ProvisionedVolume.of(kind.claim("1"), storageClass, "node1"),
+                    StorageKind.Remains.DIRECTORY,
+                    false);
+            world.backup.add(
+                    Made.yaml(
+                            "{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: shop, name: web}, spec: {replicas: 1, template: {spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}}}}"));
+            world.suffer(accident);
+            for (boolean isLost : List.of(true, false)) {
+                world.directories = _ -> isLost;
+                boolean isHeldBack = isLost && kind == StorageKind.LOCAL_PATH;
+
+                Plan plan = world.plan(false, RestoreOptions.DEFAULT);
+
+                assertThat(RestoreTarget.entry(plan, "data").has(ConsequenceType.VOLUME_DIRECTORY_LOST))
+                        .isEqualTo(isHeldBack);
+                assertThat(RestoreTarget.entry(plan, "web").has(ConsequenceType.HELD_STOPPED))
+                        .isEqualTo(isHeldBack);
+                assertThat(plan.header().hasNote(RestoreMessage.OBJECTS_HELD_BACK))
+                        .isEqualTo(isHeldBack);
+                assertThat(world.plan(false, RestoreOptions.DEFAULT.and(RestoreFlag.FORCE))
+                                .header()
+                                .hasNote(RestoreMessage.OBJECTS_HELD_BACK))
+                        .isFalse();
+            }
+        }
+    }
+
     @Test
     void aVolumeThatIsRestoredOnItsOwnIsBoundAgainEvenIfItsPolicyIsDelete() {
         World world = world(StorageKind.LONGHORN);
@@ -335,6 +370,7 @@ class StorageMatrixTest {
         final FakeSource backup = cluster("backup:test", "first");
         FakeSource target = cluster("dump:target", "first");
         Data data = Data.IN_PLACE;
+        NodeDirectories directories = NodeDirectories.UNKNOWN;
 
         private final StorageKind.Remains remains;
         private final boolean isOnNode;
@@ -430,7 +466,8 @@ class StorageMatrixTest {
                             Converter.NONE,
                             NamespaceMapping.of(options.namespaceMapping()),
                             restores.key(),
-                            Optional.<VolumeBackups>of(new FakeVolumes()).filter(_ -> hasFiles))
+                            Optional.<VolumeBackups>of(new FakeVolumes()).filter(_ -> hasFiles),
+                            directories)
                     .plan(restores.create());
         }
     }

@@ -230,7 +230,15 @@ abstract class VolumeDataTarget extends RestoreTarget {
 
     Plan plan(ObjectSource source, RestoreOptions options) {
         Restores restores = restoring.restores();
-        return new Planner(source, live, options, Converter.NONE, Transform.NONE, restores.key(), Optional.of(files))
+        return new Planner(
+                        source,
+                        live,
+                        options,
+                        Converter.NONE,
+                        Transform.NONE,
+                        restores.key(),
+                        Optional.of(files),
+                        NodeDirectories.UNKNOWN)
                 .plan(restores.create());
     }
 

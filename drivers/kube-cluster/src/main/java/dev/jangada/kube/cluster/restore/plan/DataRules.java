@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.cluster.restore.ExistingPolicy;
+import dev.jangada.kube.cluster.restore.NodeDirectories;
 import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
@@ -42,6 +43,7 @@ final class DataRules {
     private static final Verdict UNAFFECTED = new Verdict(false, Optional.empty(), Optional.empty(), Optional.empty());
 
     private final Optional<VolumeBackups> backups;
+    private final NodeDirectories directories;
     private final RestoreOptions options;
     private final SourceObjects objects;
     private final Transform transform;
@@ -96,6 +98,7 @@ final class DataRules {
      */
     DataRules(
             Optional<VolumeBackups> backups,
+            NodeDirectories directories,
             RestoreOptions options,
             SourceObjects objects,
             Transform transform,
@@ -103,6 +106,7 @@ final class DataRules {
             TargetInventory inventory,
             boolean sameCluster) {
         this.backups = backups.filter(_ -> options.volumes() != VolumePolicy.SKIP);
+        this.directories = directories;
         this.options = options;
         this.objects = objects;
         this.transform = transform;
@@ -231,19 +235,7 @@ final class DataRules {
         ObjectKey key = keyInTarget(pvc);
         String name = volumeName(pvc);
         if (backups.isEmpty() && (name.isEmpty() || inventory.hasVolume(name))) {
-            // The usual case needs no request.
-            boolean isStranded = inventory
-                            .claimOf(name)
-                            .filter(claim -> claim.isNamed(key.namespace(), key.name()))
-                            .isPresent()
-                    && !nodes.hasNode(inventory.affinityOf(name));
-            return isStranded
-                    ? new Verdict(
-                            false,
-                            Optional.empty(),
-                            Optional.empty(),
-                            warning(ConsequenceType.VOLUME_WITHOUT_NODE, key, name))
-                    : UNAFFECTED;
+            return new Verdict(false, Optional.empty(), Optional.empty(), aboutExistingVolume(key, name));
         }
         Optional<KubeObject> live =
                 inventory.hasNamespace(key.namespace()) && inventory.hasClaim(key.namespace(), key.name())
@@ -256,6 +248,28 @@ final class DataRules {
         var claim =
                 new Claim(pvc, key, live, backups.flatMap(stored -> stored.find(pvc.key())), former(pvc, key, live));
         return claim.files().isPresent() ? withFiles(claim) : withoutFiles(claim);
+    }
+
+    /** What the user must know about the volume that the target has for a PVC. The usual case needs no request. */
+    private Optional<Consequence> aboutExistingVolume(ObjectKey pvc, String name) {
+        if (inventory
+                .claimOf(name)
+                .filter(claim -> claim.isNamed(pvc.namespace(), pvc.name()))
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        if (!nodes.hasNode(inventory.affinityOf(name))) {
+            return warning(ConsequenceType.VOLUME_WITHOUT_NODE, pvc, name);
+        }
+        return inventory.hasClaim(pvc.namespace(), pvc.name())
+                ? Optional.empty()
+                : find(new ObjectKey(RestoredKinds.PV, "", name)).flatMap(volume -> lostDirectory(pvc, volume.tree()));
+    }
+
+    private Optional<Consequence> lostDirectory(ObjectKey pvc, JsonNode volume) {
+        return StorageLocation.of(volume.path("spec"))
+                .filter(place -> place.isOnNode() && directories.isLost(volume))
+                .flatMap(place -> warning(ConsequenceType.VOLUME_DIRECTORY_LOST, pvc, place.toString()));
     }
 
     /** @param key its key in the target */
@@ -457,12 +471,16 @@ final class DataRules {
                 && nodes.areOtherMachines(former.tree(), objects)) {
             return warning(ConsequenceType.VOLUME_ON_OTHER_MACHINE, claim.key(), former.whereabouts());
         }
-        return former.fate() == FormerVolume.Fate.RESTORABLE
-                        || (claim.files().isPresent()
-                                && claim.bound().isEmpty()
-                                && former.fate() == FormerVolume.Fate.USABLE)
-                ? warning(ConsequenceType.VOLUME_NOT_CHECKED, claim.key(), former.whereabouts())
-                : Optional.empty();
+        boolean isBoundAnew = former.fate() == FormerVolume.Fate.RESTORABLE
+                || (former.fate() == FormerVolume.Fate.USABLE && claim.bound().isEmpty());
+        if (!isBoundAnew) {
+            return Optional.empty();
+        }
+        return lostDirectory(claim.key(), former.tree())
+                .or(() -> former.fate() == FormerVolume.Fate.RESTORABLE
+                                || claim.files().isPresent()
+                        ? warning(ConsequenceType.VOLUME_NOT_CHECKED, claim.key(), former.whereabouts())
+                        : Optional.empty());
     }
 
     /** What the user must know if a PVC does not get its former volume. A copy is not meant to. */

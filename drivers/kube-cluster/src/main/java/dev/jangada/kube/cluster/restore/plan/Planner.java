@@ -5,6 +5,7 @@ import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.kube.cluster.client.ApiStatusException;
 import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.FingerprintKey;
+import dev.jangada.kube.cluster.restore.NodeDirectories;
 import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.kube.cluster.restore.PlanWriter;
@@ -77,7 +78,7 @@ public final class Planner {
             Converter converter,
             Transform transform,
             FingerprintKey key) {
-        this(source, target, options, converter, transform, key, Optional.empty());
+        this(source, target, options, converter, transform, key, Optional.empty(), NodeDirectories.UNKNOWN);
     }
 
     /**
@@ -92,7 +93,8 @@ public final class Planner {
             Converter converter,
             Transform transform,
             FingerprintKey key,
-            Optional<VolumeBackups> volumeBackups) {
+            Optional<VolumeBackups> volumeBackups,
+            NodeDirectories directories) {
         this.source = source;
         this.target = new RestoreTarget(target);
         this.options = options;
@@ -102,7 +104,14 @@ public final class Planner {
         ConsequenceAnalyzer.Origin origin = ConsequenceAnalyzer.Origin.of(source, target);
         var consequences = new ConsequenceAnalyzer(this.target, options, origin, inventory::hasNamespace);
         var data = new DataRules(
-                volumeBackups, options, objects, transform, this.target, inventory, isSameCluster(source, target));
+                volumeBackups,
+                directories,
+                options,
+                objects,
+                transform,
+                this.target,
+                inventory,
+                isSameCluster(source, target));
         this.context = new PlanContext(
                 options,
                 objects,
