@@ -62,14 +62,11 @@
     <!-- How many test classes of a module run at once. -->
     <test.parallelism>3</test.parallelism>
     <test.classes>**/*Test.java</test.classes>
-    <!-- Tests with these tags are left out; the profiles below take a tag away. -->
-    <test.excluded.full>full</test.excluded.full>
+    <!-- Tests with these tags are left out; the profiles "nightly" and "root" take theirs away. -->
+    <test.excluded.nightly>nightly</test.excluded.nightly>
     <test.excluded.root>root</test.excluded.root>
-    <test.excluded.lab>none-needs-more-than-java</test.excluded.lab>
-    <test.excluded.kubespray>kubespray</test.excluded.kubespray>
-    <test.excluded.half>none-is-in-the-other-half</test.excluded.half>
-    <!-- The tests that the profile "long" runs; "short" runs all others. TestMethod in the lab has the same rule. -->
-    <test.long>long | root | (lab &amp; !short)</test.long>
+    <!-- With -Dtest, the other modules have no test of that name. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <test.reports>surefire-reports</test.reports>
     <test.summary.skip>false</test.summary.skip>
     <!-- The Kubernetes version of the lab: "default" or "newest"; see lab/parts. -->
@@ -440,7 +437,7 @@
           <configuration>
             <jvm>${maven.multiModuleProjectDirectory}/lab/test-jvm/bin/java</jvm>
             <argLine>@{jacoco.argLine} ${test.memory} -XX:+UseSerialGC ${test.compiler} --enable-native-access=ALL-UNNAMED -Djangada.test.weakKeys=true -Djangada.test.statusTimeout=60 -Duser.language=en -Dfile.encoding=UTF-8</argLine>
-            <excludedGroups>${test.excluded.full},${test.excluded.root},${test.excluded.lab},${test.excluded.kubespray},${test.excluded.half}</excludedGroups>
+            <excludedGroups>${test.excluded.nightly},${test.excluded.root}</excludedGroups>
             <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
             <environmentVariables>
               <JANGADA_LAB_JDK>${java.home}</JANGADA_LAB_JDK>
@@ -587,46 +584,10 @@
         <directory>${project.basedir}/target/program</directory>
       </build>
     </profile>
-    <!-- The tests that start no real server or other program: minutes, and nothing has to be built for them. -->
+    <!-- For ./run-tests and .ci/run, which get the programs, and judge the reports, themselves. -->
     <profile>
-      <id>quick</id>
+      <id>scripted</id>
       <properties>
-        <test.excluded.lab>lab</test.excluded.lab>
-        <jangada.parts.skip>true</jangada.parts.skip>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <jangada.parts>none</jangada.parts>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <!-- The half of the tests that ./run-tests runs. It prints the summary, and fails if a test did. -->
-    <profile>
-      <id>short</id>
-      <properties>
-        <test.excluded.half>${test.long}</test.excluded.half>
-        <!-- Saves the short tests 40 % of their processor time. The long ones encrypt too much for it. -->
-        <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.compiler>
-        <maven.test.failure.ignore>true</maven.test.failure.ignore>
-        <spotless.check.skip>true</spotless.check.skip>
-        <jangada.parts.skip>true</jangada.parts.skip>
-      </properties>
-    </profile>
-    <!-- The other half, for .ci/shard. A class may have tests in both, so the reports are kept apart. -->
-    <profile>
-      <id>long</id>
-      <properties>
-        <test.excluded.half>!(${test.long})</test.excluded.half>
-        <test.reports>surefire-reports/long</test.reports>
         <test.summary.skip>true</test.summary.skip>
         <maven.test.failure.ignore>true</maven.test.failure.ignore>
         <spotless.check.skip>true</spotless.check.skip>
@@ -716,11 +677,11 @@
         </plugins>
       </build>
     </profile>
-    <!-- The whole of every long matrix, not its seeded sample, and on the newest Kubernetes. -->
+    <!-- Also the nightly tests, and on the newest Kubernetes. -->
     <profile>
-      <id>full</id>
+      <id>nightly</id>
       <properties>
-        <test.excluded.full>none-is-too-long</test.excluded.full>
+        <test.excluded.nightly>none-is-too-long</test.excluded.nightly>
         <lab.kubernetes>newest</lab.kubernetes>
         <lab.kex />
         <!-- Three clusters of three hosts overload two cores until SSH logins time out. -->
@@ -739,28 +700,6 @@
       <properties>
         <test.excluded.root>none-needs-too-much</test.excluded.root>
       </properties>
-    </profile>
-    <!-- The tests that run the real Kubespray, from the checkout in -Dkubespray=DIR. They need root. -->
-    <profile>
-      <id>kubespray</id>
-      <properties>
-        <test.excluded.root>none-needs-too-much</test.excluded.root>
-        <test.excluded.kubespray>none-lacks-a-checkout</test.excluded.kubespray>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <jangada.kubespray>${kubespray}</jangada.kubespray>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
   </profiles>
 </project>

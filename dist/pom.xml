@@ -11,11 +11,6 @@
   <artifactId>dist</artifactId>
   <description>The packages: archive, Debian package, container image, Helm chart.</description>
 
-  <properties>
-    <!-- All tests here need the packages. -->
-    <test.long>any() | none()</test.long>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.jangada</groupId>

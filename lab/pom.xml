@@ -95,7 +95,7 @@
 
   <profiles>
     <profile>
-      <id>full</id>
+      <id>nightly</id>
       <properties>
         <lab.tests>full</lab.tests>
       </properties>

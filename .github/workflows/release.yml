@@ -9,12 +9,16 @@ permissions:
 
 jobs:
   tests:
-    uses: ./.github/workflows/tests.yml
-
-  full-tests:
-    uses: ./.github/workflows/full-tests.yml
+    strategy:
+      fail-fast: false
+      matrix:
+        level: [gate, release, nightly]
+    uses: ./.github/workflows/level.yml
+    with:
+      level: ${{ matrix.level }}
 
   build:
+    needs: tests
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     # The image takes its shell and C library from the machine that builds it.
@@ -23,8 +27,11 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # .ci/release looks for the commits of .ci/passed.
-          fetch-depth: 0
+      - uses: actions/download-artifact@v5
+        with:
+          pattern: results-*
+          merge-multiple: true
+          path: test-results
       - uses: ./.github/actions/tools
         with:
           programs: none
@@ -36,7 +43,7 @@ jobs:
 
   # The only job that can write. It creates a draft, which a maintainer publishes.
   publish:
-    needs: [tests, full-tests, build]
+    needs: build
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

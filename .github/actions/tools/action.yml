@@ -2,7 +2,7 @@ name: Tools
 description: Installs a JDK, Python, Node.js and micromamba, and restores the caches. The scripts of the repository get everything else.
 inputs:
   programs:
-    description: The tests whose programs the cache holds, "core", a slice, "full" or "none"
+    description: The suite whose programs the cache holds, or "none"
     required: true
 runs:
   using: composite
@@ -27,7 +27,7 @@ runs:
           ~/.m2
           ~/.cache/jangada-build
           ~/.cache/jangada-lab
-        key: ${{ inputs.programs }}-${{ hashFiles('pom.xml', 'lab/parts', 'lab/prefetch', '.ci/shards', 'lab/tools/**') }}
+        key: ${{ inputs.programs }}-${{ hashFiles('pom.xml', 'lab/parts', 'lab/prefetch', '.ci/features', 'lab/tools/**') }}
         restore-keys: ${{ inputs.programs }}-
     # The checkout belongs to the runner's user, and the steps run as root.
     - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"

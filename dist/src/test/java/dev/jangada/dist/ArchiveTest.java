@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive needs nothing but a Linux: not even root could install something on this host. */
+@Tag("release")
+@Tag("packages")
 @Standalone
 @Tag("root")
 @Timeout(300)

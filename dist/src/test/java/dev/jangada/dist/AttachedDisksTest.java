@@ -26,9 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups, restores and drills on a node with its own kernel, cgroup v2 and RBD images. {@code -Djangada.rounds} repeats PostgreSQL more often. */
+@Tag("nightly")
+@Tag("attached-disks")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(2400)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AttachedDisksTest {

@@ -52,9 +52,10 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Lab Pods have only the network of their host, so SSH forwards the loopback ports of this machine's servers to the same ports there.
  */
+@Tag("nightly")
+@Tag("packages")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(1200)
 final class ChartOnHostTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

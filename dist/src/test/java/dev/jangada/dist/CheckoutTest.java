@@ -9,8 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A checkout builds and runs the program, and measures it, as the README and the page of benchmarks say. */
+@Tag("nightly")
+@Tag("packages")
 @Tag("lab")
-@Tag("full")
 final class CheckoutTest {
 
     @Test

@@ -36,9 +36,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications of several Pods on two nodes, backed up under writes. {@code -Djangada.rounds} repeats their loss more often. */
+@Tag("nightly")
+@Tag("databases")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(3600)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

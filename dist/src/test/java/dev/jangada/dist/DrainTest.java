@@ -26,9 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node with its own kernel is drained while Jangada works on its attached disks, which then move to a second such node. */
+@Tag("nightly")
+@Tag("attached-disks")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(2400)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DrainTest {

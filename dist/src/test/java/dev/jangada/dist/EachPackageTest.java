@@ -9,9 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The archive, the Debian package and the image each back up a cluster and restore a deleted namespace, on a host without Java. */
+@Tag("nightly")
+@Tag("packages")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(1200)
 final class EachPackageTest {
     @Test

@@ -47,9 +47,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Volume data in Jobs: the packaged program and its image, on kubeadm hosts whose sshd is stopped, with a real S3 server. */
+@Tag("nightly")
+@Tag("volume-jobs")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(900)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -26,9 +26,10 @@ import org.junit.jupiter.api.Timeout;
  * A kubeadm cluster with its own networks, token issuer, encryption, restricted anonymous access, and volumes through Jobs is lost with its workstation. The new hosts have other names and
  * addresses, and the user has only the recovery sheet and what Jangada prints.
  */
+@Tag("nightly")
+@Tag("lost-hosts")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(2400)
 class NewHostsTest {
 

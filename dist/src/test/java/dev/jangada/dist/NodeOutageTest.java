@@ -29,9 +29,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with its own kernel loses its power, or its NFS server. */
+@Tag("nightly")
+@Tag("attached-disks")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(2400)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class NodeOutageTest {

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * The Debian package and the container image do their main jobs on a host of a cluster, side by side, as they wait much. All other tests run
  * on a whole JDK, and do not see what the smaller runtime lacks; so each job is done with one of the packages.
  */
+@Tag("release")
+@Tag("packages")
 @Tag("lab")
 @Tag("root")
 @Execution(ExecutionMode.CONCURRENT)

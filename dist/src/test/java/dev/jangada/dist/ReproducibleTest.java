@@ -10,8 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same jars give the same packages on another day, in another time zone and for another user, but for the trained start-up cache. */
+@Tag("nightly")
+@Tag("packages")
 @Tag("lab")
-@Tag("full")
 final class ReproducibleTest {
 
     private static final Path ROOT = Path.of(System.getProperty("jangada.root"));

@@ -38,9 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
  * A script protects, copies, rehearses, damages and restores a {@link WebShop} with the packaged program. It passes {@code --yes} and no
  * option that makes a command safer, and judges each command only by its exit code. The test prints every command with its output.
  */
+@Tag("nightly")
+@Tag("applications")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(1200)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // openShop() sets the fields

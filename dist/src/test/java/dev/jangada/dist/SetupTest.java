@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** From the installed Debian package to a protected cluster with one command, in a real terminal. The test prints the dialog and its duration. */
+@Tag("nightly")
+@Tag("setup")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(2400)
 final class SetupTest {
 

@@ -22,9 +22,10 @@ import org.junit.jupiter.api.Timeout;
  * The Debian package on kubeadm hosts, under their systemd. Three protections fail at once and nobody reacts for five nights, which is longer than
  * the retention rules keep backups. The test prints what the administrator sees.
  */
+@Tag("nightly")
+@Tag("setup")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(3600)
 final class UnattendedTest {
 

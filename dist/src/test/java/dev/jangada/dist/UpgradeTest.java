@@ -19,9 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A host runs an earlier release with its timer, recorder and volume backups, and is upgraded with the Debian package. */
+@Tag("nightly")
+@Tag("upgrade")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(2400)
 final class UpgradeTest {
     private static final String FILES = "cd /data && sha256sum *";

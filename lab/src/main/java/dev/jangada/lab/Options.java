@@ -48,7 +48,7 @@ public final class Options {
         return oldMinor.isPresent() ? program + "-1." + oldMinor.getAsInt() : program;
     }
 
-    /** Runs kine on SQLite in place of etcd, as k3s does. Only for tests that are tagged {@code full}; of {@link Etcd}, only the endpoint works. */
+    /** Runs kine on SQLite in place of etcd, as k3s does. Only for nightly tests; of {@link Etcd}, only the endpoint works. */
     public Options onKine() {
         kine = true;
         return this;

@@ -24,10 +24,6 @@ public final class Parts {
      * @throws LabException with what the script said, if there is no such part, or it is missing and {@code CI} is true
      */
     public static Path path(String part) {
-        if ("none".equals(System.getProperty("jangada.parts"))) {
-            throw new LabException("the quick tests run no real programs, and this one wants " + part
-                    + ": its class is to be marked @Lab, @Standalone or @Tag(\"lab\")");
-        }
         return Path.of(ask(part));
     }
 
@@ -44,7 +40,7 @@ public final class Parts {
         return program;
     }
 
-    /** The Kubernetes version that the lab runs, for example {@code v1.34.3}. The Maven profile {@code full} selects the newest. */
+    /** The Kubernetes version that the lab runs, for example {@code v1.34.3}. The Maven profile {@code nightly} selects the newest. */
     public static String kubernetesVersion() {
         return ask("kubernetes-version");
     }

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * The real Velero server with its AWS plugin, as a process on this machine. It backs up a control plane to the lab's S3. There is no node
- * agent, so it stores no volume data. The first use builds it, which takes minutes: use it only in tests that are tagged {@code full}.
+ * agent, so it stores no volume data. The first use builds it, which takes minutes: use it only in nightly tests.
  */
 public final class Velero implements AutoCloseable {
 

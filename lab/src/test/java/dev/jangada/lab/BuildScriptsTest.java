@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the scripts of a checkout decide and say on systems that lack something. {@code lab/first-run} runs them with the real tools. */
+@Tag("gate")
+@Tag("tooling")
 final class BuildScriptsTest {
 
     /** All that the scripts may use: there is no awk, sudo or apt. */

@@ -11,6 +11,8 @@ import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release")
+@Tag("tooling")
 @Lab
 class ControlPlaneTest {
 
@@ -110,7 +112,7 @@ class ControlPlaneTest {
     }
 
     /** The usual run has fake nodes in the tests of volume restores. */
-    @Tag("full")
+    @Tag("nightly")
     @Test
     void podsSeemToRunOnFakeNodesAndJobsAreDone() {
         try (ControlPlane own = ControlPlane.start(options -> options.fakeNodes(2))) {

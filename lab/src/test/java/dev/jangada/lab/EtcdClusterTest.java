@@ -11,6 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("release")
+@Tag("tooling")
 @Standalone
 class EtcdClusterTest {
 
@@ -23,7 +25,7 @@ class EtcdClusterTest {
         threeMembers(version);
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @EnumSource(names = {"V3_5", "V3_7"})
     void theOtherVersionsToo(EtcdVersion version) {

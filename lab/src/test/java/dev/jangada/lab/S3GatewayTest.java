@@ -12,6 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release")
+@Tag("tooling")
 @Tag("lab")
 class S3GatewayTest {
 

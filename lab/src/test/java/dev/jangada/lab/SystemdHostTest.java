@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("release")
+@Tag("tooling")
 @Standalone
 @Tag("root")
 @Timeout(180)

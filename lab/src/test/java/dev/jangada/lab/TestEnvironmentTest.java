@@ -6,10 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script {@code lab/test-jvm/bin/java}, with a shell in the place of the JVM. */
+@Tag("gate")
+@Tag("tooling")
 final class TestEnvironmentTest {
 
     @Test

@@ -10,10 +10,13 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who unpacks the archive where there is no network has the whole guide: no page leads to one that is not there. */
+@Tag("gate")
+@Tag("manual")
 class ArchivedPagesTest {
 
     private static final Path ROOT = Path.of(System.getProperty("jangada.root"));

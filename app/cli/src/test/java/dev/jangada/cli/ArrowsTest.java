@@ -64,6 +64,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks which module may use which, and which module may use which library. */
+@Tag("gate")
+@Tag("cli")
 @Tag("long")
 class ArrowsTest {
 

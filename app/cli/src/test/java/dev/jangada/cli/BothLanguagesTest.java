@@ -10,11 +10,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The English and the Portuguese manual have the same pages, sections and commands. */
+@Tag("gate")
+@Tag("cli")
 class BothLanguagesTest {
 
     private static final Path DOCS = Path.of(System.getProperty("jangada.root"), "docs");

@@ -11,10 +11,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages of all commands, in both languages, say the same as {@code --help}. */
+@Tag("gate")
+@Tag("manual")
 class CommandPagesTest {
 
     private static final Path DOCS = Path.of(System.getProperty("jangada.root"), "docs");

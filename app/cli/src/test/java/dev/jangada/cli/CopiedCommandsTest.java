@@ -18,12 +18,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** Every command of a page can be copied into a shell as it is: no explanation behind it becomes an argument. */
+@Tag("gate")
+@Tag("manual")
 class CopiedCommandsTest {
 
     private static final Path ROOT = Path.of(System.getProperty("jangada.root"));

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Readers run the manual's commands against their real cluster and repository, so none may destroy data without asking. Set-up and clean-up
  * for {@link DocumentationTest} belong in {@code app/cli/src/test/pages}.
  */
+@Tag("gate")
+@Tag("cli")
 class DestructiveCommandsTest {
 
     private static final Path DOCS = Path.of(System.getProperty("jangada.root"), "docs");

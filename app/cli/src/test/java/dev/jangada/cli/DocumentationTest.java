@@ -35,6 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every command of the pages is run as a reader types it, in the order of its page and of the pages that continue it, and prints what the page
  * shows. They share a cluster whose etcd uses TLS; each way through the pages leaves it, and the working directory, as it was.
  */
+@Tag("release")
+@Tag("manual")
 @Standalone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentationTest {
@@ -159,7 +161,7 @@ class DocumentationTest {
                 .replaceAll("127\\.0\\.0\\.1:\\d+", "10.0.0.11:6443");
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @MethodSource("ways")
     void everyCommandWorksInTheOtherLanguage(Way way) throws IOException {

@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * 2 is for what is wrong on the command line, also a name on it of something that is not there; 1 for what is right there, and fails:
  * a passphrase that opens nothing, {@code latest} where there is nothing yet.
  */
+@Tag("gate")
+@Tag("cli")
 class ExitCodesTest {
 
     @TempDir

@@ -43,9 +43,10 @@ import org.junit.jupiter.api.io.TempDir;
  * A kubeadm cluster of two nodes has images by tag and by digest, with two platforms, from a private registry and from one inside the
  * cluster, and one that was only imported. The tests continue each other, until the hosts and the registries are gone.
  */
+@Tag("nightly")
+@Tag("images")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(2400)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

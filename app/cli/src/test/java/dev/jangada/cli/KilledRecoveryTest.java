@@ -33,6 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code jangada recover} is killed with signal 9, and continued by the next command. The old data is on its host all the time, and secrets of
  * the cluster are nowhere but in etcd's data.
  */
+@Tag("release")
+@Tag("recovery")
 @Tag("lab")
 @Tag("root")
 @Timeout(900)
@@ -153,7 +155,6 @@ class KilledRecoveryTest {
         }
     }
 
-    @Tag("full")
     @Test
     void resumesAfterEveryStep(@SharedHosts(masters = 3) HostCluster cluster) {
         loseTheQuorum(cluster);

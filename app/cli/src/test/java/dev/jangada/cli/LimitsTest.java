@@ -25,6 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** At the limits of this program, the message names the limit and a way on that destroys nothing. */
+@Tag("gate")
+@Tag("objects")
 class LimitsTest {
 
     @TempDir
@@ -32,6 +34,7 @@ class LimitsTest {
 
     @Test
     @Tag("lab")
+    @Tag("release")
     void aSmallHeapIsNotBlamedOnTheKey() throws IOException {
         Path password = Files.writeString(folder.resolve("password"), "a-long-enough-passphrase");
         Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));

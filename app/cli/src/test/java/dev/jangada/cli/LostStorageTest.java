@@ -20,9 +20,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real RBD images are lost: some, and then all together with the hosts. Only commands of Jangada bring the applications back. */
+@Tag("nightly")
+@Tag("attached-disks")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(3000)
 class LostStorageTest {
 

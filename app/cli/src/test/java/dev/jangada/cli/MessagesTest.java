@@ -18,11 +18,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every message of every module exists in both languages, with the same arguments, and can be formatted. */
+@Tag("gate")
+@Tag("cli")
 class MessagesTest {
 
     /** An enum in a source file, or the line of a bundle from which one is generated. */

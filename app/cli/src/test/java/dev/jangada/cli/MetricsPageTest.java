@@ -10,10 +10,13 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page about monitoring has the metrics that the program writes, and no others. */
+@Tag("gate")
+@Tag("manual")
 class MetricsPageTest {
 
     private static final Path ROOT = Path.of(System.getProperty("jangada.root"));

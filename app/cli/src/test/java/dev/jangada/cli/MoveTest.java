@@ -39,9 +39,10 @@ import org.junit.jupiter.api.io.TempDir;
  * A Helm release with PostgreSQL moves between two kubeadm clusters with other Service ranges, classes and domains, and within each.
  * {@code -Djangada.megabytes=5000} gives it more files.
  */
+@Tag("nightly")
+@Tag("moves")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(1800)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before all tests

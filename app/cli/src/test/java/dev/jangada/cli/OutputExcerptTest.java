@@ -2,11 +2,14 @@ package dev.jangada.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the manual's output may differ in from a real run, and what it may not. A slash is a line break. */
+@Tag("gate")
+@Tag("cli")
 class OutputExcerptTest {
 
     @ParameterizedTest

@@ -14,10 +14,13 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Standard output that cannot be written: the command must not end as if all were well. */
+@Tag("gate")
+@Tag("cli")
 class OutputTest {
 
     private Path dump = Path.of("");

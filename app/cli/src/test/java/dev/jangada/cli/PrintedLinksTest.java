@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A page that a message, the chart or a manifest names exists, even if only an earlier release names it. */
+@Tag("gate")
+@Tag("manual")
 class PrintedLinksTest {
 
     private static final Path ROOT = Path.of(System.getProperty("jangada.root"));

@@ -24,9 +24,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A new cluster gets only the data from a backup, and its applications from the real Helm and Flux's kustomize-controller. */
+@Tag("release")
+@Tag("volume-restore")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(2400)
 final class RebuiltClusterTest {
 

@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** {@code docs/recorder.yaml}, applied after {@code docs/cronjob.yaml} as its first line says. */
+@Tag("nightly")
+@Tag("continuous-backup")
 @Standalone
-@Tag("full")
 class RecorderManifestTest {
     @Test
     void itsPodIsRestrictedAndItsCommandExists() {

@@ -10,9 +10,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@link OlderSnapshotScenario} with etcd as a service, as Kubespray installs it. {@code KubeadmDisastersTest} runs it with static Pods. */
+@Tag("release")
+@Tag("recovery")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(600)
 class RecoveredHostsTest {
 

@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All hosts are lost. The cluster is installed again on others, with new addresses and new CAs, and gets a backup. */
+@Tag("nightly")
+@Tag("lost-hosts")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(900)
 class ReinstalledHostsTest {
 

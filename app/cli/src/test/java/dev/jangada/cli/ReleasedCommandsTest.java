@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
@@ -27,6 +28,8 @@ import picocli.CommandLine.Range;
  * then the names of an option and what follows it (nothing, a value, a list with commas), or the place of an argument
  * and how often it may stand there. Such a file is printed by {@link #main}, and never changed afterwards.
  */
+@Tag("gate")
+@Tag("upgrade")
 class ReleasedCommandsTest {
 
     private static final Path RELEASED = Path.of("src/test/released");

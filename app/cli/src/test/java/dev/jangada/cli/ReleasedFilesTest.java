@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
  * killed restore, the record of a scheduled run, an etcd snapshot with its description, settings. {@code src/test/released/make} made
  * the files with that version, and has the commands that it was asked afterwards with their answers.
  */
+@Tag("gate")
+@Tag("upgrade")
+@Tag("long")
 @Standalone
 class ReleasedFilesTest {
 

@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What the release f912006 stored about hosts opens, whole: a backup with host files, recoveries, Kubespray runs, a cluster directory, users and
  * their audit log. {@code src/test/released/make-hosts} made the files with that release. No host is contacted here.
  */
+@Tag("gate")
+@Tag("upgrade")
 @Tag("long")
 class ReleasedHostFilesTest {
 

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The container images and the backups of a move that release 1.2.0 has stored. {@code src/test/released/make-move} made the files. */
+@Tag("gate")
+@Tag("upgrade")
 @Tag("long")
 class ReleasedMoveTest extends ReleasedSetup {
 

@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Holds, a copy, volume data with its own key, stored settings and the recovery sheet of a released version open whole, without a server.
  * {@code src/test/released/make-protected} made the files with that version, and says what they are.
  */
+@Tag("gate")
+@Tag("upgrade")
 @Tag("long")
 @ParameterizedClass
 @CsvSource({"v4, 2026-12-31T00:14:00Z, 10.185.90.10", "v5, 2027-01-01T15:04:00Z, 10.163.164.10"})

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Recoveries that the release f912006 began, and was killed in, are resumed and aborted. The hosts get the files that it had left on its own
  * hosts: lock, plan, journal, and the drop-ins that keep services stopped. Only the addresses and etcd's data are those of this lab.
  */
+@Tag("gate")
+@Tag("upgrade")
 @Tag("lab")
 @Tag("root")
 @Timeout(900)

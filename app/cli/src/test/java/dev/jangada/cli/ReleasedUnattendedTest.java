@@ -48,6 +48,8 @@ import org.junit.jupiter.api.io.TempDir;
  * What a released version stored while it ran unattended opens whole, without a server. {@code src/test/released/make-unattended} made the files
  * with that version, and says what they are.
  */
+@Tag("gate")
+@Tag("upgrade")
 @Tag("long")
 class ReleasedUnattendedTest {
 

@@ -50,6 +50,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What commit 913e709a1 stores in a week of use keeps its meaning: drills of workloads, pins, the holds of namespaces, a pause, the records of
  * snapshots with their witnesses, and the position of the scrub. {@code src/test/released/make-week} made the files, and says what they are.
  */
+@Tag("gate")
+@Tag("upgrade")
 @Tag("long")
 class ReleasedWeekTest extends ReleasedSetup {
 

@@ -20,9 +20,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The kubeadm steps of {@code replace-node.md}, for the host of {@code kubeadm init}. */
+@Tag("nightly")
+@Tag("lost-hosts")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(900)
 class ReplacedNodeTest {
 

@@ -14,10 +14,13 @@ import java.util.ArrayList;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole cluster goes back to a snapshot while its API server and its controllers go on: what they do then, and would do. */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 class RestoredClusterTest {
 

@@ -26,6 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * serves every object as it was, and an informer of before that lists again. The cluster moves from one version to the next by a restore
  * too, so that each also takes what another has saved.
  */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 class RestoredVersionsTest {
 
@@ -104,7 +106,7 @@ class RestoredVersionsTest {
         assertThat(compared.code()).as(compared.out() + compared.err()).isZero();
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @MethodSource("rest")
     void onTheOtherVersionsToo(EtcdVersion version, boolean apiServerGoesOn) {

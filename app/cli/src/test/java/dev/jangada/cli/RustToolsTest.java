@@ -14,9 +14,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A kubeadm host with the coreutils and sudo of Ubuntu 26.04, and a user whose sudo asks for a password. */
+@Tag("nightly")
+@Tag("hosts")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(2400)
 class RustToolsTest {
     private static final String ADMINISTRATOR = """

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A file loses one character, as a hand at an editor takes it away: whatever the reader of it then says, also with {@code -v}, holds
  * nothing of a secret in it.
  */
+@Tag("gate")
+@Tag("cli")
 class SecretsInMessagesTest {
 
     private static final String SECRET = "U0VOVElORUwtcGFzc3dvcmQ=";

@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages, help and pages use the terms that administrators know, and one for each thing. docs/design/terms.md lists them. */
+@Tag("gate")
+@Tag("manual")
 class TermsTest {
 
     private static final Path ROOT = Path.of(System.getProperty("jangada.root"));

@@ -31,9 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
  * The hosts, the backup machine and the bucket's objects are destroyed together. The commands on the recovery sheet restore the cluster
  * on newly installed hosts. The test prints them with their output and duration.
  */
+@Tag("nightly")
+@Tag("lost-hosts")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @Timeout(3000)
 class TotalLossTest {
 

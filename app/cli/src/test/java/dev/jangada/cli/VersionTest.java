@@ -6,10 +6,13 @@ import dev.jangada.cli.common.Version;
 import dev.jangada.lab.Parts;
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The files that the build does not generate name the version of the program. */
+@Tag("gate")
+@Tag("packages")
 final class VersionTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

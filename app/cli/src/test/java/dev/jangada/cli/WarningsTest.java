@@ -15,9 +15,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The table in {@code docs/design/warnings.md} has every warning of the code, so a change of an outcome shows in a review. */
+@Tag("gate")
+@Tag("manual")
 class WarningsTest {
     private static final Path PAGE = Path.of(System.getProperty("jangada.root"), "docs/design/warnings.md");
     private static final String HEADING = "| declared in |";

@@ -38,6 +38,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -46,6 +47,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What clients ask for, and what they must not get. */
+@Tag("gate")
+@Tag("serve")
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SourceServerTest {

@@ -12,10 +12,13 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a killed process leaves on this machine is in {@link AtomicFileTest}. */
+@Tag("gate")
+@Tag("base")
 class UnfinishedDirectoryTest {
 
     @TempDir

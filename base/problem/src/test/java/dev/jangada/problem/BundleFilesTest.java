@@ -3,8 +3,11 @@ package dev.jangada.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("base")
 class BundleFilesTest {
 
     private static final Locale PORTUGUESE = Locale.of("pt", "BR");

@@ -13,10 +13,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Failures of a real file system, as Java throws them. */
+@Tag("gate")
+@Tag("base")
 final class FileFailureTest {
 
     private static final Locale PORTUGUESE = Locale.forLanguageTag("pt-BR");

@@ -2,8 +2,11 @@ package dev.jangada.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("base")
 class LoopbackTest {
 
     @Test

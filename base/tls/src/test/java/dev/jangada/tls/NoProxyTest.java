@@ -2,10 +2,13 @@ package dev.jangada.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of golang.org/x/net/http/httpproxy (config.go: init, useProxy). */
+@Tag("gate")
+@Tag("base")
 class NoProxyTest {
 
     @ParameterizedTest

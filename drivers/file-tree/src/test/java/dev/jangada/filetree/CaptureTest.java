@@ -35,6 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups of directories that change, vanish or hang. */
+@Tag("release")
+@Tag("volumes")
 @Tag("lab")
 @Tag("root")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -406,7 +408,7 @@ final class CaptureTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void readsALargeFileWholeIfItShrinksAfterItWasHashed() {
         String source = lab.newDirectory("yes | head -c 9M >disk; truncate -s 65M disk");
         Backup first = lab.backup(source);

@@ -7,9 +7,12 @@ import dev.jangada.filetree.restore.TreeRestore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the cases with a root that lacks its capabilities. {@link NfsTest} runs the same on real NFS. */
+@Tag("release")
+@Tag("volumes")
 final class FakeRootSquashTest extends RootSquashCases {
 
     @Override

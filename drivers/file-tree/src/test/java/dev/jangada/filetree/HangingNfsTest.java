@@ -24,9 +24,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Linux's NFS client with a server that does not respond, on a kernel with cgroup v2. The server is reached over loopback. */
+@Tag("nightly")
+@Tag("volumes")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // start() sets the field
 final class HangingNfsTest {

@@ -22,10 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A directory whose JSON is streamed in both directions. */
+@Tag("gate")
+@Tag("volumes")
 final class LargeDirectoryTest {
 
     @Test

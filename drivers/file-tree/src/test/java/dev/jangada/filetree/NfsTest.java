@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the cases on Linux's NFS server and client, and adds a real database. */
-@Tag("full")
+@Tag("nightly")
+@Tag("volumes")
 final class NfsTest extends RootSquashCases {
 
     /** Starts PostgreSQL as user 999 on a volume, runs SQL, and stops it with a signal. */

@@ -51,6 +51,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pauses of real processes in the control groups of a lab host, over SSH. */
+@Tag("release")
+@Tag("databases")
 @Standalone
 @Tag("root")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An unmount never succeeds while a transfer uses the file system, and no transfer outlives its owner. */
+@Tag("release")
+@Tag("volumes")
 @Tag("lab")
 @Tag("root")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -42,6 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores into directories that are in the way, too small or hostile, and from crafted repositories. */
+@Tag("release")
+@Tag("volumes")
 @Tag("lab")
 @Tag("root")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a directory keeps on its way through the repository. */
+@Tag("release")
+@Tag("volumes")
 @Tag("lab")
 @Tag("root")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -180,7 +182,7 @@ final class RoundTripTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void copiesABlockDevice() {
         String images = lab.newDirectory(
                 "head -c 13M /dev/urandom >source; truncate -s 21M source; head -c 22M /dev/urandom >target");

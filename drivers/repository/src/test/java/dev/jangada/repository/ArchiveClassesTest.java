@@ -43,6 +43,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real S3 server behind {@link FakeArchiveClasses}. */
+@Tag("release")
+@Tag("repository")
 @Tag("lab")
 @Timeout(300)
 @SuppressWarnings("NullAway.Init") // start() sets the server

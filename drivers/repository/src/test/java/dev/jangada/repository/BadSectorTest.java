@@ -46,6 +46,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One file that a server cannot read is damage of that file. A server that is down or overloaded is not. */
+@Tag("release")
+@Tag("repository")
 @Tag("lab")
 @Timeout(300)
 class BadSectorTest {

@@ -35,10 +35,13 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots go to another repository, and restic's copies and Jangada's know each other. */
+@Tag("release")
+@Tag("repository")
 @Standalone
 class CopyTest {
 

@@ -25,10 +25,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever ends a writer or a prune, and whenever: what is listed is whole, for restic too, and the next run goes on from there. */
+@Tag("release")
+@Tag("repository")
 @Standalone
 class CrashTest {
 

@@ -28,6 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real file system that is full at any byte. */
+@Tag("release")
+@Tag("repository")
 @Tag("lab")
 @Tag("root")
 class DiskFullTest {

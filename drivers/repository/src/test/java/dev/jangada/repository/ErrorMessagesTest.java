@@ -40,6 +40,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What goes wrong most is one sentence each, in both languages: what, where, and what to do. */
+@Tag("release")
+@Tag("repository")
 @Tag("lab")
 class ErrorMessagesTest {
 

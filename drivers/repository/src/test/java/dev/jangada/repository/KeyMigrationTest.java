@@ -47,6 +47,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Volume data gets a key of its own, and whatever interrupts that, every snapshot can be read. */
+@Tag("gate")
+@Tag("repository")
 class KeyMigrationTest {
 
     private static final NodeAttributes PLAIN = NodeAttributes.of(0600, Instant.EPOCH);
@@ -166,6 +168,7 @@ class KeyMigrationTest {
 
     @Test
     @Tag("lab")
+    @Tag("release")
     void resticReadsTheResultAndNothingIsStoredAgain() throws IOException {
         var copied = new LongAdder();
         try (Repository outer = open()) {
@@ -198,7 +201,7 @@ class KeyMigrationTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aMigrationThatDiesAtAnyStep() throws IOException {
         dieAtSteps(1);
     }

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code kill -9} of a process that writes or prunes: after {@code restic unlock}, {@code restic check --read-data} ends without
  * errors, every snapshot that is listed can be read, and the next run uses what was uploaded and indexed.
  */
+@Tag("release")
+@Tag("repository")
 @Standalone
 class KillTest {
 
@@ -90,7 +92,7 @@ class KillTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aWriterThatIsKilledOften() throws IOException {
         killWriters(randomPoints());
     }
@@ -122,7 +124,7 @@ class KillTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aPruneThatIsKilledOften() throws IOException {
         killPrunes(randomPoints());
     }

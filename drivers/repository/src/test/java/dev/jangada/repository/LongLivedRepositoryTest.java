@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A repository that stays open while others write and prune. */
+@Tag("release")
+@Tag("repository")
 @Tag("lab")
 class LongLivedRepositoryTest {
 

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("repository")
 class NestingTest {
 
     private static final char[] OTHER = "another passphrase".toCharArray();
@@ -211,6 +213,7 @@ class NestingTest {
 
     @Test
     @Tag("lab")
+    @Tag("release")
     void resticUsesBothWithoutNoticingTheOther() {
         try (Repository outer = Play.init(folder)) {
             write(outer);

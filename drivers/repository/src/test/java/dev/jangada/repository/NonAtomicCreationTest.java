@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A store that has no conditional put: whether there is a configuration is asked first, and that nobody promises more is said. */
+@Tag("release")
+@Tag("repository")
 @Tag("lab")
 class NonAtomicCreationTest {
 

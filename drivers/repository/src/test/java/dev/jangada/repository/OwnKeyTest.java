@@ -37,6 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Volume data under a key of its own: what a Job gets, and what it cannot do with that. */
+@Tag("gate")
+@Tag("repository")
 class OwnKeyTest {
 
     private static final char[] OTHER = "another passphrase".toCharArray();
@@ -109,6 +111,7 @@ class OwnKeyTest {
 
     @Test
     @Tag("lab")
+    @Tag("release")
     void nothingThatAJobGetsOrCanReadOpensTheOuterRepository() throws Exception {
         NestedAccess access;
         try (Repository outer = Play.init(place())) {

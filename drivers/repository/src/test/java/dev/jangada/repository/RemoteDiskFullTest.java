@@ -35,6 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers whose disk is full. */
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 @Tag("root")
 class RemoteDiskFullTest {

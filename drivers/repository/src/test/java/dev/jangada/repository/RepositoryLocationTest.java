@@ -10,10 +10,13 @@ import dev.jangada.repository.backend.s3.S3Location;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("repository")
 class RepositoryLocationTest {
 
     private static RepositoryLocation parse(String text) {

@@ -5,9 +5,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The types of libraries stay where they belong, and packages depend in one direction. */
+@Tag("gate")
+@Tag("repository")
 class RepositoryPackagesTest {
 
     private static final String MODULE = "dev.jangada.repository";

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real restic reads what is written here, and the other way round. */
+@Tag("gate")
+@Tag("repository")
 @Standalone
 class ResticTest {
 
@@ -52,7 +54,6 @@ class ResticTest {
     }
 
     @Test
-    @Tag("short")
     void resticReadsWhatIsWrittenHere() throws IOException {
         try (Repository repository = Play.init(place)) {
             WrittenSnapshot first = Play.save(repository, tree, Optional.empty());
@@ -80,6 +81,7 @@ class ResticTest {
     }
 
     @Test
+    @Tag("release")
     void whatResticWroteIsReadCheckedAndAddedTo() throws Exception {
         // A name that is no UTF-8 can only be made by another program.
         Process strange =
@@ -143,6 +145,7 @@ class ResticTest {
     }
 
     @Test
+    @Tag("release")
     void twoWritersAndResticAtOnce() throws Exception {
         Play.init(place).close();
         Path other = Files.createDirectory(directory.resolve("other"));
@@ -166,6 +169,7 @@ class ResticTest {
     }
 
     @Test
+    @Tag("release")
     void locksAreRespectedBothWays() throws Exception {
         try (Repository repository = Play.init(place)) {
             try (RepositoryLock alone = repository.locks().lockExclusive()) {
@@ -201,6 +205,7 @@ class ResticTest {
     /** restic in a container that has this host's name: its PID cannot be seen here, and it never looks whether its lock is still there. */
     @Test
     @Tag("root")
+    @Tag("release")
     void aBackupInAnotherPidNamespaceIsNotPrunedAway() throws Exception {
         Path noise = Files.write(directory.resolve("noise"), FileTree.noise(new Random(3), 3_000_000));
         try (Repository repository = Play.init(place)) {
@@ -249,6 +254,7 @@ class ResticTest {
     }
 
     @Test
+    @Tag("release")
     void keysOfOneOpenForTheOther() throws IOException {
         Path passphrase = Files.writeString(directory.resolve("passphrase"), "second one");
         try (Repository repository = Play.init(place)) {
@@ -276,6 +282,7 @@ class ResticTest {
     }
 
     @Test
+    @Tag("release")
     void pruningByOneIsSoundForTheOther() throws IOException {
         try (Repository repository = Play.init(place)) {
             WrittenSnapshot first = Play.save(repository, tree, Optional.empty());
@@ -297,6 +304,7 @@ class ResticTest {
     }
 
     @Test
+    @Tag("release")
     void oneFileIsReadByItsPath() {
         try (Repository repository = Play.init(place);
                 var writer = repository.write(Optional.empty())) {

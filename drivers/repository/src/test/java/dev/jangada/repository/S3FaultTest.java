@@ -35,6 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Whatever is between this machine and a bucket: a backup and a prune end whole or with a sentence, and the repository is sound. */
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 class S3FaultTest {
 
@@ -99,7 +101,7 @@ class S3FaultTest {
                 .toList());
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
@@ -138,7 +140,7 @@ class S3FaultTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void manyBadLinesEndInWholeBackupsOrCleanFailures() throws IOException {
         onABadLine(100, System.nanoTime());
     }

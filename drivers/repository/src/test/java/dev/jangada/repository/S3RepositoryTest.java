@@ -38,6 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole repositories on a real S3 server. */
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 class S3RepositoryTest {
 

@@ -6,11 +6,14 @@ import dev.jangada.settings.table.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every spelling of a value means the same as the released one, and is reported as that is. */
+@Tag("gate")
+@Tag("setup")
 final class SpellingsTest {
 
     @ParameterizedTest

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whose settings are believed. */
+@Tag("gate")
+@Tag("repository")
 class TrustedWritersTest {
 
     private static final TrustedWriters OWN = TrustedWriters.ofThisUser(Map.of());
@@ -78,6 +80,7 @@ class TrustedWritersTest {
 
     @Test
     @Tag("root")
+    @Tag("release")
     void thatOfAnotherUserIsNotButForTheCallerOfSudo() throws IOException {
         Files.setAttribute(file, "unix:uid", 4711);
         assertThat(why(OWN, file)).contains(file + " belongs to the user 4711");
@@ -88,6 +91,7 @@ class TrustedWritersTest {
 
     @Test
     @Tag("root")
+    @Tag("release")
     void aGroupOfOthersIsToldAndTheOwnersOwnGroupIsNot() throws IOException {
         Files.setAttribute(file, "unix:gid", 4711);
         mode(file, "rw-rw-r--");

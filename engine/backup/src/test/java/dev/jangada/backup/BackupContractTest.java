@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 
 /** A backup is a source like any other. */
+@Tag("release")
+@Tag("backup")
 @Tag("lab")
 final class BackupContractTest extends ObjectSourceContract {
 

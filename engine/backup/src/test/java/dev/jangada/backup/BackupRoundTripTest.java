@@ -35,10 +35,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with objects of every kind, and its backups: what is in them is what the cluster has. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 final class BackupRoundTripTest {
 

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups of an empty or another cluster never silently take the place of those of the real one. */
+@Tag("release")
+@Tag("backup")
 @Tag("lab")
 final class ClusterChangeTest extends OnShore {
 

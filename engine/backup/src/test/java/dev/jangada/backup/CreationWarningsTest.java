@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a person should know of a backup that is complete all the same. */
+@Tag("release")
+@Tag("backup")
 @Tag("lab")
 final class CreationWarningsTest extends OnShore {
 

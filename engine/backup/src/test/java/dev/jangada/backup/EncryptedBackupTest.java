@@ -40,10 +40,13 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster that encrypts its Secrets: what its backups hold with and without the keys, and that nothing of them leaks. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 final class EncryptedBackupTest {
 

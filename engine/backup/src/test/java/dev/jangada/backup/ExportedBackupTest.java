@@ -29,10 +29,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The plain files that come out of a backup: etcd's snapshot, a dump, a tar; beside what restic brings out of it. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 final class ExportedBackupTest {
 

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The history of an object across backups that do not all hold the same. */
+@Tag("release")
+@Tag("backup")
 @Tag("lab")
 final class HistoryAcrossBackupsTest extends OnShore {
 

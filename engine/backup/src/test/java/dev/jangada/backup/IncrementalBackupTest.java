@@ -58,10 +58,13 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup that reuses objects of its parent has the same tree and manifest as one that decodes all of them. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 final class IncrementalBackupTest {
 

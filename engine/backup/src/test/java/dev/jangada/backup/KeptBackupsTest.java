@@ -38,6 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of backups that are there: damage is found, copies are equal, the last one stays. */
+@Tag("release")
+@Tag("backup")
 @Tag("lab")
 final class KeptBackupsTest extends OnShore {
 

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups that were made where the clock was wrong never push out a good one. */
+@Tag("release")
+@Tag("backup")
 @Tag("lab")
 class MisdatedBackupsTest {
 

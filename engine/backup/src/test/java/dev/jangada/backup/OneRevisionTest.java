@@ -34,9 +34,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups through the API of a cluster that changes meanwhile. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 final class OneRevisionTest extends OnShore {
 

@@ -70,6 +70,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Drills of one cluster. Its API server is stopped after it was filled, so only a test changes its etcd, and only a drill can call a listener. */
+@Tag("release")
+@Tag("drills")
 @Standalone
 final class DrillTest {
 
@@ -311,7 +313,7 @@ final class DrillTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void namesAMissingEncryptionFlag() {
         lab.node().writeManifest();
         try (Drill drill = lab.drill(lab.backup())) {
@@ -356,7 +358,7 @@ final class DrillTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void failsIfTheApiServerDoesNotKnowAFlagThatADrillOmits() {
         lab.node().writeManifest(WITH_KEYS, "--logtostderr=true");
 
@@ -419,7 +421,7 @@ final class DrillTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void theSandboxAloneKeepsWebhooksAndIssuersFromBeingCalled() throws IOException {
         putCallers();
         try (Drill drill = lab.drill(lab.backup())) {
@@ -439,7 +441,7 @@ final class DrillTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void valuesOfAKmsPluginAreNotChecked() {
         keysOfTest.add("/registry/secrets/default/by-kms");
         cluster.etcd()
@@ -459,7 +461,7 @@ final class DrillTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void whatAnotherVersionRefusesIsNoFinding() {
         lab.node().writeManifest(WITH_KEYS, "--shutdown-watch-termination-grace-period=1s");
         assertThat(obstacle(lab.backup(), DrillLab.place("kube-apiserver-1.17")))
@@ -467,7 +469,7 @@ final class DrillTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void provesASnapshotThatIsCompactedAtItsRevision() {
         putConfigMap("last", "value");
         cluster.etcd().compact();
@@ -478,7 +480,7 @@ final class DrillTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void provesAMoment(@TempDir Path spool) {
         Backup backup = lab.backup();
         BackupManifest manifest = lab.backups().manifest(backup);

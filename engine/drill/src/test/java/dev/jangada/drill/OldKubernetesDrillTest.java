@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kubernetes 1.17 has no {@code resourceVersionMatch}, and kubeadm did not enable TokenRequests. */
+@Tag("nightly")
+@Tag("drills")
 @Standalone
-@Tag("full")
 final class OldKubernetesDrillTest {
 
     @Test

@@ -29,8 +29,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each version stores objects that are never rewritten. Newer servers add defaults and drop fields. */
+@Tag("nightly")
+@Tag("drills")
 @Standalone
-@Tag("full")
 final class UpgradedClusterDrillTest {
 
     private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";

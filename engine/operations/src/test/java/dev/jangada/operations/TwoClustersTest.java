@@ -60,6 +60,8 @@ import org.junit.jupiter.api.io.TempDir;
  * One process works on two clusters at the same time, without a terminal. Both have a host {@code node1} and a ConfigMap {@code owner}, so
  * anything that is shared by mistake shows up as data of the other cluster.
  */
+@Tag("release")
+@Tag("backup")
 @Standalone
 @Tag("root")
 @Timeout(600)

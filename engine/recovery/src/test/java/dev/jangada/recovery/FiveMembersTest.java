@@ -32,8 +32,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members join a cluster of five with etcd 3.4, which adds a member only while all voters are connected and there is no other learner. */
+@Tag("release")
+@Tag("recovery")
 @Standalone
-@Tag("full")
 @Tag("root")
 @Timeout(600)
 class FiveMembersTest {

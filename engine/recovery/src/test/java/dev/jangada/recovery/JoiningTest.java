@@ -36,6 +36,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host is off when the others get new data, and comes back with its old data in the middle. */
+@Tag("release")
+@Tag("recovery")
 @Standalone
 @Order(1) // Waits a long time for the host that is off.
 @Tag("root")
@@ -110,7 +112,6 @@ class JoiningTest {
 
     /** The outcome of etcd-io/etcd#13766, caused here by changing a value in the database of a running member. */
     @Test
-    @Tag("full")
     void aHealthyMemberWithOtherDataIsFoundAndRejoins() {
         cluster.awaitEtcd();
         cluster.etcd("node1").put(KEY, "diverging-a".getBytes(UTF_8));
@@ -141,7 +142,6 @@ class JoiningTest {
 
     /** Kubespray's {@code etcd_deployment_type: docker}: etcd gets its settings from a file, and not from systemd. */
     @Test
-    @Tag("full")
     void etcdInContainersIsRecoveredAndJoins() {
         try (HostCluster cluster =
                 HostCluster.start(options -> options.masters(3).layout(Layout.DOCKER))) {

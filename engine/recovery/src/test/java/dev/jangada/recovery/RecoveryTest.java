@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three members are lost, and a recovery is interrupted wherever that can happen. */
+@Tag("release")
+@Tag("recovery")
 @Tag("lab")
 @Tag("root")
 @Timeout(600)
@@ -85,7 +87,6 @@ class RecoveryTest {
     }
 
     @Test
-    @Tag("full")
     void continuesAfterEveryLineOfItsJournal() {
         JournalFolder of;
         RecoveryPlan plan;
@@ -168,7 +169,6 @@ class RecoveryTest {
         }
     }
 
-    @Tag("full")
     @Timeout(1200)
     @Test
     void putsEverythingBackAfterEveryLineOfItsJournal() {

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host was lost. Another one with a new address and new CAs gets the data, the CAs and the keys of a backup. */
+@Tag("release")
+@Tag("recovery")
 @Standalone
 @Tag("root")
 @Timeout(600)

@@ -24,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** All members of clusters of any size and version lose their data, and get that of a snapshot. */
+@Tag("release")
+@Tag("recovery")
 @Standalone
 @Tag("root")
 @Timeout(600)
@@ -76,7 +78,6 @@ class SnapshotRecoveryTest {
     }
 
     /** The first time, etcd 3.5 is built. */
-    @Tag("full")
     @Timeout(900)
     @ParameterizedTest
     @CsvSource({"V3_4, 3", "V3_5, 1", "V3_5, 5", "V3_6, 1", "V3_6, 5"})

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What goes wrong on hosts while etcd is recovered: certificates, disks, the network, and the survivor's own log. */
+@Tag("release")
+@Tag("recovery")
 @Tag("lab")
 @Tag("root")
 @Timeout(600)

@@ -29,9 +29,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which repairs are planned for several causes, and what follows them. */
+@Tag("gate")
+@Tag("repair")
 class RepairsTest {
 
     private static final LocalizedMessage TEXT = LocalizedMessage.of(RepairMessage.NOT_RUNNING);

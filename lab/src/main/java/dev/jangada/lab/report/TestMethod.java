@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -26,39 +29,26 @@ import org.junit.platform.commons.support.ReflectionSupport;
 record TestMethod(String className, String name, Set<String> tags) {
 
     private static final String ANY_METHOD = "*";
+    private static final Pattern TAG = Pattern.compile("@Tag\\(\"([\\w-]+)\"\\)");
 
     String id() {
         return className + "." + name;
     }
 
-    /** Whether {@code ./run-tests} leaves it out: the property {@code test.long} of the poms. */
-    boolean isLong() {
-        return tags.contains("long")
-                || tags.contains("root")
-                || (tags.contains("lab") && !tags.contains("short"))
-                || className.startsWith("dev.jangada.dist.");
+    /** The last of its levels, because a method can have a later one than its class. {@code .ci/suites.sh} has the same rule. */
+    Optional<Level> level() {
+        return Stream.of(Level.values())
+                .filter(level -> tags.contains(level.tag()))
+                .max(Level::compareTo);
     }
 
-    boolean isFull() {
-        return tags.contains("full");
+    boolean hasLevel(Level level) {
+        return name.equals(ANY_METHOD) ? tags.contains(level.tag()) : level().equals(Optional.of(level));
     }
 
-    boolean needsKubespray() {
-        return tags.contains("kubespray");
-    }
-
-    /** Whether only a {@link Shard} runs it. */
-    boolean needsShard() {
-        return isLong() || isFull() || needsKubespray();
-    }
-
-    boolean needsOnlyJava() {
-        return tags.contains("long") && !tags.contains("lab") && !tags.contains("root");
-    }
-
-    /** Whether it stands for all tests of a class that could not be loaded. */
-    boolean isUnknown() {
-        return name.equals(ANY_METHOD);
+    /** Whether {@code ./run-tests} runs it. */
+    boolean isShort() {
+        return hasLevel(Level.GATE) && !tags.contains("long") && !tags.contains("root");
     }
 
     /** The tests of all classes named {@code …Test} in a directory. */
@@ -72,8 +62,17 @@ record TestMethod(String className, String name, Set<String> tags) {
                     try {
                         tests.addAll(of(Class.forName(name, false, loader), Set.of()));
                     } catch (NoClassDefFoundError _) {
-                        // No test of its module ran, so its libraries are not known.
-                        tests.add(new TestMethod(name, ANY_METHOD, Set.of()));
+                        // No test of its module ran, so its libraries are not known. One entry stands for all its
+                        // tests.
+                        String source = Files.readString(
+                                classes.resolve("../../src/test/java/" + path.replace(".class", ".java")));
+                        tests.add(new TestMethod(
+                                name,
+                                ANY_METHOD,
+                                TAG.matcher(source)
+                                        .results()
+                                        .map(tag -> tag.group(1))
+                                        .collect(Collectors.toSet())));
                     }
                 }
             }

@@ -30,10 +30,10 @@ public final class TestSummary {
     enum Scope {
         /** Those of {@code ./run-tests}. */
         SHORT,
-        /** Those of one {@link Shard}. */
-        SHARD,
-        /** Those of both, in {@code .ci/run}. */
+        /** Those of {@code .ci/run}. */
         GATE,
+        /** Those of one {@link Suite}. */
+        SUITE,
         /** Whatever the options of Maven selected. */
         SELECTED
     }
@@ -75,7 +75,7 @@ public final class TestSummary {
             String skip = skipped.get(runs == 0 ? test.className() + "." : test.id());
             if (leftOut.isPresent()) {
                 notRun.merge(leftOut.get(), 1, Integer::sum);
-            } else if (skip != null && (scope == Scope.SHARD || scope == Scope.GATE)) {
+            } else if (skip != null && (scope == Scope.SUITE || scope == Scope.GATE)) {
                 failures.add(test.id() + " was skipped: " + skip);
             } else if (skip != null) {
                 notRun.merge(skip, 1, Integer::sum);
@@ -94,7 +94,7 @@ public final class TestSummary {
     /**
      * Exits with 1 if anything failed.
      *
-     * @param arguments the time at which the run began; its {@link Scope}, with shards as {@code shard=NAME} or {@code gate=NAME,NAME}; and its steps that failed
+     * @param arguments the time at which the run began; its {@link Scope}, with a suite as {@code LEVEL=FEATURE}; and its steps that failed
      */
     public static void main(String[] arguments) throws IOException, ClassNotFoundException {
         var reports = new ArrayList<Report>();
@@ -102,28 +102,21 @@ public final class TestSummary {
             reports.addAll(Report.of(module, Instant.parse(arguments[0])));
         }
         List<String> selection = List.of(arguments[1].split("=", 2));
-        Scope scope = Scope.valueOf(selection.getFirst().toUpperCase(Locale.ROOT));
+        Scope scope = selection.size() == 2
+                ? Scope.SUITE
+                : Scope.valueOf(selection.getFirst().toUpperCase(Locale.ROOT));
         if (reports.isEmpty() && scope == Scope.SELECTED) {
             return;
         }
         List<TestMethod> tests = tests(scope, reports);
-        var placement = new Placement(Shard.all());
-        List<String> mistakes = switch (scope) {
-            case SHORT, GATE -> placement.mistakes(tests);
-            case SHARD -> placement.emptyEntries(tests);
-            case SELECTED -> List.of();
-        };
-        if (scope == Scope.SHARD || scope == Scope.GATE) {
-            List<String> names = List.of(selection.getLast().split(","));
-            tests = tests.stream()
-                    .filter(test -> (scope == Scope.GATE && !test.needsShard())
-                            || placement.of(test).stream().map(Shard::name).anyMatch(names::contains))
-                    .toList();
-        }
-        if (scope == Scope.SHARD) {
-            // The gate runs the core and a slice at once.
-            List<String> own = tests.stream().map(TestMethod::className).toList();
-            reports.removeIf(report -> own.stream().noneMatch(name -> name.startsWith(report.className())));
+        Set<String> mistakes =
+                scope == Scope.SHORT || scope == Scope.GATE ? Suite.mistakes(Suite.all(), tests) : Set.of();
+        if (scope == Scope.SUITE) {
+            Suite suite = Suite.of(selection.getLast(), selection.getFirst());
+            tests = tests.stream().filter(suite::contains).toList();
+            reports.removeIf(
+                    report -> !report.file().getParent().endsWith(suite.level().tag() + "-" + suite.feature()));
+            mistakes = tests.isEmpty() ? Set.of("the suite has no tests") : Set.of();
         }
         var summary = new TestSummary(scope, System.getProperty("user.name").equals("root"), tests, reports);
         summary.failures.addAll(mistakes);
@@ -160,17 +153,15 @@ public final class TestSummary {
 
     /** Why the tags of a test keep it out of this run. */
     private Optional<String> leftOut(TestMethod test) {
-        if (test.needsKubespray() && scope != Scope.SHARD) {
-            return Optional.of("need a checkout of Kubespray: see .ci/shard in CONTRIBUTING.md");
-        }
-        if (test.isFull() && scope != Scope.SHARD) {
-            return Optional.of("belong to the full run: see .ci/shard in CONTRIBUTING.md");
+        if (test.level().isPresent() && !test.hasLevel(Level.GATE) && (scope == Scope.SHORT || scope == Scope.GATE)) {
+            return Optional.of(
+                    "have a later level: ./run-tests " + test.level().get().tag());
         }
         if (test.tags().contains("root") && !root) {
             return Optional.of("need root");
         }
-        if (test.isLong() && scope == Scope.SHORT) {
-            return Optional.of("belong to the long run: see .ci/run in CONTRIBUTING.md");
+        if (test.hasLevel(Level.GATE) && !test.isShort() && scope == Scope.SHORT) {
+            return Optional.of("take long or need root: ./run-tests gate");
         }
         return Optional.empty();
     }

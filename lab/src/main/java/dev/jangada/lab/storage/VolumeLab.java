@@ -109,8 +109,8 @@ public final class VolumeLab implements AutoCloseable {
 
     /**
      * Adds the storage class and the snapshot class {@code fake-csi}, whose volumes are on {@code node1}. The sidecars and the snapshot
-     * controller are the real ones; the driver behind them is {@code lab/tools/storage/fake-csi}. Building them takes minutes, so only
-     * tests that are tagged {@code full} use this.
+     * controller are the real ones; the driver behind them is {@code lab/tools/storage/fake-csi}. Building them takes minutes, so the
+     * gate does not use this.
      */
     public void installCsi() {
         var driver = new CsiDriver(this, "fake-csi", List.of());
@@ -153,7 +153,7 @@ public final class VolumeLab implements AutoCloseable {
         importImage("postgres-image");
     }
 
-    /** Makes the images of all {@link Bank banks} available on all nodes. Making them takes minutes, so only tests that are tagged {@code full} use this. */
+    /** Makes the images of all {@link Bank banks} available on all nodes. Making them takes minutes, so only nightly tests use this. */
     public void installDatabases() {
         installPostgres();
         importImage("databases-image");

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What comes through the proxy when nothing is wrong: all of it, at once, and fast. */
+@Tag("release")
+@Tag("tooling")
 @Lab
 class FaultProxyFlowTest {
 
@@ -91,7 +93,7 @@ class FaultProxyFlowTest {
     }
 
     /** Compares speeds, which needs an idle machine. */
-    @Tag("full")
+    @Tag("nightly")
     @Test
     void itIsNotTheBottleneck(@SourceCluster ControlPlane cluster) {
         try (FaultProxy proxy = FaultProxy.before(cluster);

@@ -21,8 +21,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release")
+@Tag("tooling")
 @Lab
 class FaultProxyTest {
 

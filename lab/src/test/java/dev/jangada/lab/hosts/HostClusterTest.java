@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@Tag("release")
+@Tag("tooling")
 @Standalone
 @Tag("root")
 @Timeout(600)

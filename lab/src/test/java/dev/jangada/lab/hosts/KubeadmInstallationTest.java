@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@Tag("release")
+@Tag("tooling")
 @Standalone
-@Tag("full")
 @Tag("root")
 @Timeout(1_200)
 class KubeadmInstallationTest {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each host is a {@link dev.jangada.lab.SystemdHost}, so this test needs root. */
+@Tag("nightly")
 @Tag("kubespray")
 final class KubesprayLabTest {
 
@@ -16,7 +17,8 @@ final class KubesprayLabTest {
     void stoppedHostsBootAgainWithTheirDisksAndTheirMirror() {
         Path folder = Run.newFolder("kubespray-");
         try {
-            var lab = KubesprayLab.start(folder, Path.of(System.getProperty("jangada.kubespray", "")), false);
+            var lab = KubesprayLab.start(
+                    folder, Path.of(System.getenv().getOrDefault("JANGADA_LAB_KUBESPRAY", "")), false);
             lab.run("node5", "echo one >/etc/kept && echo two >/var/lib/kept").orFail();
             new DetachedCluster(folder).stop();
             lab.boot();

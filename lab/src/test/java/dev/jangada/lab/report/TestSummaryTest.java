@@ -9,16 +9,19 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("tooling")
 final class TestSummaryTest {
 
     @TempDir
     private Path module;
 
     private static TestMethod test(String name, String... tags) {
-        return new TestMethod("a.BTest", name, Set.of(tags));
+        return new TestMethod("a.BTest", name, tags.length == 0 ? Set.of("gate") : Set.of(tags));
     }
 
     private void report(String directory, String cases) throws IOException {
@@ -45,19 +48,21 @@ final class TestSummaryTest {
                         Scope.SHORT,
                         false,
                         test("quick"),
-                        test("restic", "lab", "short"),
-                        test("backup", "lab", "short"),
-                        test("restore", "lab", "short"),
-                        test("browser", "lab"),
-                        test("hosts", "root"),
-                        test("matrix", "root", "full")))
+                        test("restic", "gate", "lab"),
+                        test("backup", "gate", "lab"),
+                        test("restore", "gate", "lab"),
+                        test("browser", "release", "lab"),
+                        test("model", "gate", "long"),
+                        test("hosts", "gate", "root"),
+                        test("matrix", "gate", "root", "nightly")))
                 .containsExactly(
                         "Tests that did not run:",
-                        "     1  belong to the full run: see .ci/shard in CONTRIBUTING.md",
-                        "     1  belong to the long run: see .ci/run in CONTRIBUTING.md",
+                        "     1  have a later level: ./run-tests nightly",
+                        "     1  have a later level: ./run-tests release",
                         "     1  need root",
                         "     2  no etcd",
                         "     1  no restic",
+                        "     1  take long or need root: ./run-tests gate",
                         "2 passed, 0 failed");
     }
 
@@ -71,8 +76,8 @@ final class TestSummaryTest {
                         true,
                         test("twice"),
                         test("wrong"),
-                        test("hosts", "root"),
-                        new TestMethod("a.CTest", "lost", Set.of("lab"))))
+                        test("hosts", "gate", "root"),
+                        new TestMethod("a.CTest", "lost", Set.of("gate", "lab"))))
                 .contains("  1200.5  a.BTest")
                 .endsWith(
                         "Failed:",
@@ -101,10 +106,11 @@ final class TestSummaryTest {
     }
 
     @Test
-    void aTestOfAShardMustRun() throws IOException {
+    void aTestOfASuiteMustRun() throws IOException {
         report("", "<testcase name='matrix'/><testcase name='off'><skipped message='disabled'/></testcase>");
 
-        assertThat(summary(Scope.SHARD, true, test("matrix", "full"), test("lost", "full"), test("off", "full")))
+        assertThat(summary(
+                        Scope.SUITE, true, test("matrix", "nightly"), test("lost", "nightly"), test("off", "nightly")))
                 .endsWith(
                         "Failed:",
                         "  a.BTest.lost did not run",
@@ -128,7 +134,7 @@ final class TestSummaryTest {
                                 getClass().getClassLoader()),
                         Set.of()))
                 .isNotEmpty()
-                .allMatch(test -> test.tags().contains("lab") && test.isLong());
-        assertThat(TestMethod.of(getClass(), Set.of())).hasSize(6).noneMatch(TestMethod::isLong);
+                .allMatch(test -> test.tags().contains("lab") && !test.isShort());
+        assertThat(TestMethod.of(getClass(), Set.of())).hasSize(6).allMatch(TestMethod::isShort);
     }
 }

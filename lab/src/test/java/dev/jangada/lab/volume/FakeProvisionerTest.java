@@ -13,6 +13,7 @@ import dev.jangada.lab.Wait;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.Test;
  * must never create a volume with the claim's old uid: source, {@code syncVolume} in
  * k8s.io/kubernetes/pkg/controller/volume/persistentvolume/pv_controller.go.
  */
+@Tag("release")
+@Tag("tooling")
 @Lab
 class FakeProvisionerTest {
 

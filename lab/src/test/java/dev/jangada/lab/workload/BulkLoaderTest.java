@@ -6,8 +6,11 @@ import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Options;
 import dev.jangada.lab.Standalone;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release")
+@Tag("tooling")
 @Standalone
 class BulkLoaderTest {
 

@@ -10,9 +10,12 @@ import dev.jangada.lab.TargetCluster;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
+@Tag("release")
+@Tag("tooling")
 @Lab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WorkloadLoaderTest {

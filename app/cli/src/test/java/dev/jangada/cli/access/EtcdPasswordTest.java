@@ -7,10 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How a password for etcd travels. The host is one that no name server knows, so it goes nowhere here. */
+@Tag("gate")
+@Tag("cli")
 class EtcdPasswordTest {
 
     @TempDir

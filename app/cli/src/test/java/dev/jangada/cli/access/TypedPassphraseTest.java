@@ -13,11 +13,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A passphrase that is typed on a real terminal, which util-linux's {@code script} makes. */
+@Tag("gate")
+@Tag("cli")
 @Timeout(60)
 final class TypedPassphraseTest {
 

@@ -24,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands on a real S3 server behind {@link FakeArchiveClasses}. */
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 @Timeout(600)
 @SuppressWarnings("NullAway.Init") // start() sets the fields

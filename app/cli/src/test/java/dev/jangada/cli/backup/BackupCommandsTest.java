@@ -19,10 +19,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One backup's life, as a person at a shell sees it. */
+@Tag("gate")
+@Tag("backup")
+@Tag("long")
 @Standalone
 final class BackupCommandsTest {
 

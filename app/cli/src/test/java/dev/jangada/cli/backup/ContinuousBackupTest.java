@@ -24,8 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The recorder as a process of its own, from an accident to its repair. */
+@Tag("gate")
+@Tag("continuous-backup")
 @Standalone
-@Tag("short")
 @SuppressWarnings("NullAway.Init")
 final class ContinuousBackupTest {
 

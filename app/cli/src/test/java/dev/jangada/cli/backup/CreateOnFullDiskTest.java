@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code backup create} when a disk becomes full: that of the repository at any point, that of the working copy and the cache. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 @Tag("root")
 @Timeout(300)
@@ -56,7 +58,7 @@ final class CreateOnFullDiskTest {
     private static final List<String> POINTS = List.of("data", "index", "snapshots");
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void theRepositorysDiskAtAnyPoint() throws IOException {
         try (ControlPlane still = ControlPlane.start(options -> options.withoutControllerManager());
                 SmallDisk disk = SmallDisk.on(folder.resolve("repository"))) {

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup's life in a bucket that keeps every version and lets nothing go, behind TLS with a private authority. */
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 @Timeout(600)
 final class CreateOnS3Test {
@@ -112,7 +114,7 @@ final class CreateOnS3Test {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void theLineBreaksVeryOften(@SmallCluster ControlPlane cluster) throws IOException {
         onABadLine(cluster, System.nanoTime(), 30);
     }

@@ -23,11 +23,14 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several at one repository at once: those that only add get along, and who needs it alone is told who is there. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 @Timeout(600)
 final class CreatesTogetherTest {

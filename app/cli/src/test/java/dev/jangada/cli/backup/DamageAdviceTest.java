@@ -35,6 +35,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Damages each kind of file, runs the commands that are then printed, and checks that the alarm ends without a further loss. A link to a
  * directory is the stand-in for a bad sector: reading it fails, even for root.
  */
+@Tag("release")
+@Tag("backup")
 @Standalone
 @Timeout(600)
 @SuppressWarnings("NullAway.Init") // backUp() sets the fields

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing is known of etcd but an inventory with its hosts. */
+@Tag("release")
+@Tag("hosts")
 @Tag("lab")
 @Tag("root")
 class EtcdThroughHostsTest {

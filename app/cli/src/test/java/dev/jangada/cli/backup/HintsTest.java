@@ -14,10 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What commands on backups say next, where no settings file names the repository; and what becomes of damaged manifests. */
+@Tag("gate")
+@Tag("backup")
 class HintsTest {
 
     @TempDir

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a cluster with the files of its three hosts, read over SSH. */
+@Tag("release")
+@Tag("hosts")
 @Standalone
 @Tag("root")
 final class HostFilesTest {

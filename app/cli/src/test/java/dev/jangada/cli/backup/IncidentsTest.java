@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Accidents in a real cluster: the recorder notifies each of them once, and the command in the message restores the objects. */
+@Tag("release")
+@Tag("continuous-backup")
 @Standalone
 @Timeout(600)
 @SuppressWarnings("NullAway.Init") // start() sets the fields
@@ -95,7 +97,7 @@ class IncidentsTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aCrdAndManyObjectsAreRestored() throws Exception {
         start("secrets");
         deleteCrd(1);
@@ -108,7 +110,7 @@ class IncidentsTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void everythingIsEncryptedAndTheRecorderIsKilled() throws Exception {
         start("'*.*'");
         deleteNamespace(1);

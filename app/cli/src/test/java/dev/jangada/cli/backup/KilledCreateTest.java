@@ -25,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code kill -9} of {@code backup create}: restic finds no errors, what is listed is sound, and the next one takes up what
  * has been uploaded.
  */
+@Tag("release")
+@Tag("backup")
 @Standalone
 @Timeout(900)
 final class KilledCreateTest {
@@ -64,7 +66,7 @@ final class KilledCreateTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void thirtyMoments() throws IOException {
         kill(IN_FULL);
     }

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands whose settings name kine as etcd. */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 @Timeout(600)
 final class KineTest {
@@ -41,7 +43,7 @@ final class KineTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void theRealOneIsRecognizedAndItsBackupPassesADrill() throws IOException {
         try (ControlPlane cluster = ControlPlane.start(options -> options.onKine())) {
             var _ = cluster.kubectl("create", "configmap", "settings", "--from-literal=a=b")
@@ -59,7 +61,7 @@ final class KineTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aNamespaceIsRestoredFromTheDatabaseOfAKilledKine() throws IOException, SQLException {
         Path databases = killedKine();
         Path token = Files.writeString(folder.resolve("token"), FakeRancherData.TOKEN + "\n");
@@ -90,7 +92,7 @@ final class KineTest {
 
     /** The host is a stand-in for k3s; kine, SSH and the printed commands are real. */
     @Test
-    @Tag("full")
+    @Tag("nightly")
     @Tag("root")
     void aBusyDatabaseIsBackedUpOverSshAndKineStartsFromItsExport() throws IOException, SQLException {
         Path databases = killedKine();

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Brings about each message about vanished snapshots, runs a command from it as it is printed, and checks that the alarm ends without a further loss. */
+@Tag("release")
+@Tag("status")
 @Standalone
 @Timeout(600)
 @SuppressWarnings("NullAway.Init") // start() sets the fields

@@ -14,12 +14,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Permissions in one namespace are ordinary use, and an account that has lost the others does not pass for that. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 @SuppressWarnings("NullAway.Init") // JUnit fills the fields in
 final class NamespaceOwnerTest {

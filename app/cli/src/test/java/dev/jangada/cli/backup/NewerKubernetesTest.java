@@ -15,10 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster that is newer than Jangada. The API server is real, and the program's tables lack a kind and a field that it stores. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 final class NewerKubernetesTest {
 

@@ -17,11 +17,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What people do between the setup and a disaster: name backups, delete namespaces, and pause the schedule. */
+@Tag("release")
+@Tag("status")
 @Standalone
 @Timeout(600)
 @SuppressWarnings("NullAway.Init") // start() sets the field

@@ -15,10 +15,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup that does not hold all objects says so wherever somebody could take it for one that does. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 final class PartOfTheObjectsTest {
 

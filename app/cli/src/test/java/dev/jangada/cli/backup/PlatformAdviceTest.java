@@ -14,10 +14,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The advice on clusters whose nodes show their platform. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 final class PlatformAdviceTest {
 

@@ -23,8 +23,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From {@code setup} to the web UI, on the real kine with stand-ins for a server of k3s and for a node of a managed cluster. */
+@Tag("nightly")
+@Tag("setup")
 @Standalone
-@Tag("full")
 @Tag("root")
 @Timeout(900)
 final class PlatformSetupTest {

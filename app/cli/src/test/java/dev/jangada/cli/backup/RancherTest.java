@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of {@link FakeRancherServer}, a stand-in for k3s and RKE2. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 @Tag("root")
 @Timeout(600)

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code schedule run} when the repository's disk fills up between two prunes: it gets out of that by itself. */
+@Tag("release")
+@Tag("backup")
 @Lab
 @Tag("root")
 final class RunOnFullDiskTest {

@@ -22,11 +22,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Secrets that a restore saves for its undo. */
+@Tag("release")
+@Tag("restore")
 @Standalone
 @Timeout(300)
 final class SavedSecretsTest {

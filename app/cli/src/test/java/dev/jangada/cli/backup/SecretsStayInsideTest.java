@@ -23,11 +23,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The value of a Secret and the passphrase are in no file, no output and no list of processes that a backup or its restore leaves. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 @Timeout(600)
 final class SecretsStayInsideTest {

@@ -18,10 +18,13 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code cluster.etcd.snapshotCommand}, with programs that stand in for talosctl and k0s. */
+@Tag("release")
+@Tag("backup")
 @Standalone
 final class SnapshotCommandTest {
 

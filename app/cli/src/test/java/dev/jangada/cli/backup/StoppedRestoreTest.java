@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A restore from a backup that stops in the middle, because its journal's disk becomes full, and is gone on with. */
+@Tag("release")
+@Tag("restore")
 @Standalone
 @Tag("root")
 @Timeout(180)

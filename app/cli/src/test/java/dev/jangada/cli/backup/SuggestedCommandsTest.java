@@ -51,11 +51,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Brings about what {@code status} can find without hosts, runs the command that it suggests, and checks that this helps. */
+@Tag("release")
+@Tag("status")
 @Standalone
 @Timeout(600)
 @SuppressWarnings("NullAway.Init") // start() sets the fields

@@ -35,9 +35,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Brings about what {@code status} can find on hosts, runs the command that it suggests, and checks that this helps. */
+@Tag("nightly")
+@Tag("status")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(1200)
 @SuppressWarnings("NullAway.Init") // start() sets the fields
 class SuggestedOnHostsTest {

@@ -34,8 +34,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a backup is for: a new cluster, a lost namespace, an etcd that starts again. */
+@Tag("gate")
+@Tag("backup")
 @Standalone
-@Tag("short")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(300)

@@ -23,9 +23,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Renewal and repair of certificates on hosts that the real kubeadm installed. */
+@Tag("nightly")
+@Tag("certificates")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(1500)
 class KubeadmCertificatesTest {
 

@@ -19,9 +19,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Renewal and repair of certificates on Kubespray's layout, where etcd is a service and its certificates are copied to all members. */
+@Tag("nightly")
+@Tag("certificates")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(1500)
 class KubesprayCertificatesTest {
 

@@ -14,9 +14,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Renewals that stop halfway, on hosts that the real kubeadm installed. */
+@Tag("nightly")
+@Tag("certificates")
 @Standalone
 class UnfinishedRenewalsTest extends OneClusterRepairs {
 

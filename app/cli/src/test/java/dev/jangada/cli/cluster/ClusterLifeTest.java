@@ -38,6 +38,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster is installed, grows, shrinks, is upgraded and reset, on real hosts, by the real Ansible. */
+@Tag("release")
+@Tag("installation")
 @Standalone
 @Order(1) // Takes minutes, which would otherwise leave the CPUs idle at the end.
 @Tag("root")

@@ -11,12 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An inventory whose addresses and SSH user are encrypted with Ansible Vault. */
+@Tag("gate")
+@Tag("installation")
 class EncryptedInventoryTest {
 
     private static final String PASSWORD = "Planted-Secret-37";

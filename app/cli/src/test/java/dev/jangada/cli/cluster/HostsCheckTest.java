@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real hosts, on which etcd runs and Kubernetes does not. */
+@Tag("release")
+@Tag("installation")
 @Tag("lab")
 @Tag("root")
 class HostsCheckTest {

@@ -20,9 +20,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A run on a hundred hosts, on a terminal with 80 columns and 24 lines. */
+@Tag("gate")
+@Tag("installation")
 class LiveViewTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Control plane nodes with real etcd and Kubernetes are lost and removed. No playbook of Kubespray is needed for that. */
+@Tag("nightly")
+@Tag("lost-hosts")
 @Standalone
 @Tag("root")
-@Tag("full")
 final class LostControlPlaneNodeTest {
 
     private static final Duration NOT_READY_TIMEOUT = Duration.ofMinutes(5);

@@ -27,9 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
  * The life of a cluster, by the commands of the page {@code cluster.md}. Host, etcd and Kubernetes are real; a stand-in for Kubespray installs
  * them.
  */
+@Tag("release")
+@Tag("recovery")
 @Standalone
 @Order(1) // Mostly waits, which would otherwise leave the CPUs idle at the end.
-@Tag("full")
 @Tag("root")
 final class WholeLifeTest {
 

@@ -4,11 +4,14 @@ import static dev.jangada.cli.CliResult.jangada;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.cli.CliResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command lines that users know from other tools. */
+@Tag("gate")
+@Tag("cli")
 final class FamiliarWordsTest {
 
     @ParameterizedTest

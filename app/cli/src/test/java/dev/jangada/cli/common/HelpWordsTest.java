@@ -3,10 +3,13 @@ package dev.jangada.cli.common;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.cli.CliResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
+@Tag("cli")
 class HelpWordsTest {
 
     @ParameterizedTest

@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import picocli.CommandLine;
 
 /** Names in a list, as they are typed, and copied from chats and web pages. */
+@Tag("gate")
+@Tag("cli")
 class ListItemConverterTest {
 
     private static final List<String> BLANKS = List.of("", " ", "  ", "\t", "\u00A0", "\u202F", "\n");

@@ -8,9 +8,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The one line, at moments that the test picks. */
+@Tag("gate")
+@Tag("cli")
 class ProgressTest {
 
     private final StringWriter screen = new StringWriter();

@@ -15,10 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands at a moment, on what the recorder has stored of a real cluster whose namespace was deleted. */
+@Tag("gate")
+@Tag("manual")
 class RecordedSampleTest {
 
     private static final Instant BEFORE =

@@ -38,6 +38,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Drills of a real control plane on this machine, by hand and in scheduled runs. */
+@Tag("release")
+@Tag("drills")
 @Standalone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DrillCommandTest {
@@ -272,7 +274,7 @@ class DrillCommandTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aMomentHasTheChangesAfterItsBackupAndItsCopyIsRemovedWhenTheTimeIsOver(@TempDir Path folder)
             throws IOException {
         DrillFixture fixture = DrillFixture.create(folder, cluster, node, "");
@@ -305,7 +307,7 @@ class DrillCommandTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aScheduledDrillAcceptsAnOlderBackupWhoseCertificateHasExpiredSince(@TempDir Path folder) throws IOException {
         Instant now = Instant.now();
         try (var oldNode = new FakeControlPlaneNode(cluster)) {

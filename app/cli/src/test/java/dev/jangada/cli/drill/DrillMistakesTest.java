@@ -7,10 +7,13 @@ import dev.jangada.cli.CliResult;
 import dev.jangada.cli.common.CommandMessage;
 import dev.jangada.problem.Problem;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
+@Tag("drills")
 class DrillMistakesTest {
 
     @ParameterizedTest

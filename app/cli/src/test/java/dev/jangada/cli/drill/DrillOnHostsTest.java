@@ -28,9 +28,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Drills on each layout, and with faults. The sample that every build runs is in {@code KubeadmDisastersTest}. */
+@Tag("nightly")
+@Tag("drills")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(1800)
 final class DrillOnHostsTest {
 

@@ -24,9 +24,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The hardening of the service for scheduled runs allows a local drill. The host has a network of its own, and only the repository. */
+@Tag("nightly")
+@Tag("drills")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(900)
 final class HardenedServiceTest {
 

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Drills of a cluster of which Jangada has only the API. */
+@Tag("release")
+@Tag("drills")
 @Standalone
 final class ObjectDrillTest {
 
@@ -64,7 +66,7 @@ final class ObjectDrillTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void restoresEveryKindAndFindsWhatARestoreWouldLose(@TempDir Path folder) throws IOException {
         try (ControlPlane cluster = ControlPlane.start()) {
             WorkloadLoader.load(cluster, new Workload(3, 300), 4);
@@ -73,7 +75,7 @@ final class ObjectDrillTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aScheduledRunDrillsTheObjectsWhenThatIsDue(@TempDir Path folder) throws IOException {
         try (ControlPlane cluster = ControlPlane.start()) {
             var _ = cluster.kubectl("create", "configmap", "settings").orFail();

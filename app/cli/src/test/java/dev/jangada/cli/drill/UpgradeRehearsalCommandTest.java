@@ -40,6 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** {@code backup drill --kubernetes}, and the offer of {@code cluster upgrade}. */
+@Tag("release")
+@Tag("drills")
 @Standalone
 final class UpgradeRehearsalCommandTest {
 
@@ -60,7 +62,7 @@ final class UpgradeRehearsalCommandTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     @Timeout(1200)
     void blockersStopTheUpgradeAndSayNothingAboutTheBackup() throws IOException {
         try (ControlPlane cluster = ControlPlane.start(

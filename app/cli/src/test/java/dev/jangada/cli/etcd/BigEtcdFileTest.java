@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Objects out of an etcd file that is much larger than the heap. */
+@Tag("gate")
+@Tag("etcd")
 class BigEtcdFileTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -41,7 +43,7 @@ class BigEtcdFileTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void fourGigabytesAreReadWith256MegabytesOfHeap() {
         work(4L << 30, "-Xmx256m");
     }

@@ -12,10 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is no good etcd file is told in one sentence, with the right exit code, by whichever command meets it. */
+@Tag("gate")
+@Tag("etcd")
 class DamagedEtcdFilesTest {
 
     private static final int TRAILER = 32;

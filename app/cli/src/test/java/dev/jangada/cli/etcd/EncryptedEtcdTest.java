@@ -13,10 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Secrets that a real API server has encrypted: read with its configuration, and missed without it. */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 class EncryptedEtcdTest {
 

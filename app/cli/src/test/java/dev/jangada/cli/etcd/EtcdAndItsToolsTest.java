@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands on etcd's files against etcd itself and its own tools. */
+@Tag("release")
+@Tag("etcd")
 @Tag("lab")
 class EtcdAndItsToolsTest {
 

@@ -36,10 +36,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code backup export} and {@code etcd restore} of a recorded moment, and the check of the change log in the next backup. */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 class EtcdAtAMomentTest {
 

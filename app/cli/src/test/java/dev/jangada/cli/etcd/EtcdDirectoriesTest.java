@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is left of a member that was killed, and the old guide's archive of it. */
+@Tag("release")
+@Tag("etcd")
 @Tag("lab")
 class EtcdDirectoriesTest {
 

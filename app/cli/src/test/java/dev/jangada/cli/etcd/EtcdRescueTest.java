@@ -15,10 +15,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A namespace that somebody has deleted comes back out of an etcd snapshot into the living cluster. */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 class EtcdRescueTest {
 

@@ -14,10 +14,13 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which cluster {@code etcd restore} makes, and what it says is left to do. */
+@Tag("gate")
+@Tag("etcd")
 class EtcdRestoreCommandTest {
 
     private static final String THREE = "a=https://10.0.0.1:2380,b=https://10.0.0.2:2380,c=https://10.0.0.3:2380";

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is recorded of Kubernetes beside a snapshot, and who is believed. */
+@Tag("release")
+@Tag("etcd")
 @Tag("lab")
 class KubernetesVersionTest {
 

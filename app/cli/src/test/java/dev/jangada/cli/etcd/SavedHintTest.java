@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code etcd save} proposes next can be done with what was saved. */
+@Tag("release")
+@Tag("etcd")
 @Tag("lab")
 class SavedHintTest {
 

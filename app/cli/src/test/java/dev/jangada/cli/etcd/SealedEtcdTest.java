@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Values that a KMS plugin has the key of: listed, counted, told once, and in nobody's way. */
+@Tag("release")
+@Tag("etcd")
 @Tag("lab")
 class SealedEtcdTest {
 

@@ -10,10 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What `etcd status` says of a large cluster: every kind whole, however many namespaces and objects there are. */
+@Tag("gate")
+@Tag("etcd")
 class StatusOfManyTest {
 
     private static final int MANY = 12_000;

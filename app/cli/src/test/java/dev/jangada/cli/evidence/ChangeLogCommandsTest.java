@@ -22,10 +22,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that maintain a repository also maintain its change log. */
+@Tag("gate")
+@Tag("continuous-backup")
 class ChangeLogCommandsTest {
 
     private static final Instant START = Instant.parse("2026-09-01T03:00:00Z");

@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A second machine pulls from a server that it may only read, to a bucket with its own CA and to an append-only server. */
+@Tag("nightly")
+@Tag("storage")
 @Standalone
-@Tag("full")
 class CopiesOnServersTest {
     @Test
     void eachNightWorksWithoutAWarning(@TempDir Path folder) throws IOException {

@@ -37,6 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands for copies in the settings, on a machine that pulls them and has no cluster. */
+@Tag("gate")
+@Tag("repository")
 @Tag("long")
 class CopiesTest {
     private final Path folder;

@@ -10,9 +10,12 @@ import dev.jangada.kube.model.Json;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("status")
 class EvidenceTest {
 
     @TempDir

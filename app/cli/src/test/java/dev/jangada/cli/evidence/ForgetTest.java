@@ -21,10 +21,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rules of {@code backup forget}, as options and as settings. */
+@Tag("gate")
+@Tag("retention")
 class ForgetTest {
 
     @TempDir

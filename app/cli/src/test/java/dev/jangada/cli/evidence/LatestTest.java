@@ -14,10 +14,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which backup {@code latest} is, and what is said where that is doubtful. */
+@Tag("gate")
+@Tag("status")
 class LatestTest {
 
     @TempDir

@@ -16,10 +16,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How the overview reads and judges status documents. {@code OneVerdictTest} has those that the real publisher writes. */
+@Tag("gate")
+@Tag("status")
 class FleetOverviewTest {
     private final Instant now = Instant.now();
     private final TestFleet fleet;

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real runs and a real recorder report to the overview. It sets the S3 credentials of this JVM, so it runs beside no other such class. */
+@Tag("release")
+@Tag("status")
 @Tag("lab")
 class FleetRunsTest {
     private static final String SCHEDULE =

@@ -10,10 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands on a fleet whose clusters exist only as settings and status documents. */
+@Tag("gate")
+@Tag("status")
 class FleetTest {
     private final TestFleet fleet;
 

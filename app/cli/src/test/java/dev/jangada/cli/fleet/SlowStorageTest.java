@@ -27,7 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How long an overview waits for S3. The server is a stand-in that reports every document as missing, after the seconds in its path. */
-@Tag("full")
+@Tag("nightly")
+@Tag("storage")
 class SlowStorageTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -25,6 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which settings a command uses. The repositories do not exist, so the error names the one that was meant. */
+@Tag("gate")
+@Tag("status")
 class UserFleetTest {
     private static final String SERVER = "https://localhost:1";
 
@@ -204,6 +206,7 @@ class UserFleetTest {
 
     @Test
     @Tag("lab")
+    @Tag("release")
     void aBackupAndItsSuggestedCommandsWorkWithoutOptions(@SmallCluster ControlPlane cluster) throws IOException {
         Files.writeString(fleet.file("prod"), """
                 cluster: {kubeconfig: %s}

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host loses files, and gets them back from a backup over SSH. */
+@Tag("release")
+@Tag("hosts")
 @Standalone
 @Tag("root")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

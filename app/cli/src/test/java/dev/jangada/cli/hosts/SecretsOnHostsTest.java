@@ -34,6 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>A new command that reaches hosts gets a line in {@link #commands()}.
  */
+@Tag("release")
+@Tag("hosts")
 @Standalone
 @Tag("root")
 final class SecretsOnHostsTest {

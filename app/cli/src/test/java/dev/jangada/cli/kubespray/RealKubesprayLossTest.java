@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The recovery from a total loss, with the real Kubespray. */
+@Tag("nightly")
 @Tag("kubespray")
 final class RealKubesprayLossTest {
 

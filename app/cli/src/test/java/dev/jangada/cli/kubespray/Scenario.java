@@ -54,8 +54,10 @@ interface Scenario {
             run(steps);
             return;
         }
-        String checkout = System.getProperty("jangada.kubespray", "");
-        assertThat(checkout).as("a checkout of Kubespray, from -Dkubespray=DIR").isNotEmpty();
+        String checkout = System.getenv("JANGADA_LAB_KUBESPRAY");
+        assertThat(checkout)
+                .as("a checkout of Kubespray, from JANGADA_LAB_KUBESPRAY")
+                .isNotEmpty();
         Path folder = Run.newFolder("kubespray-");
         try {
             run(on.apply(KubesprayLab.start(folder, Path.of(checkout), false)).steps());

@@ -34,10 +34,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which command notifies what. The kubeconfig does not exist unless a test creates it, so backups fail. */
+@Tag("release")
+@Tag("status")
 @Standalone
 class NotificationsTest {
 

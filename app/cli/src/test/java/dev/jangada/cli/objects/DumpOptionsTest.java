@@ -19,12 +19,15 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each option that decides what a dump takes along: a real cluster, dumped with it and without it. */
+@Tag("release")
+@Tag("objects")
 @Standalone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(180)

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a user is told when something is wrong: one clear sentence, the right exit code, nothing half-written. */
+@Tag("release")
+@Tag("objects")
 @Lab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FaultsTest {

@@ -10,9 +10,12 @@ import dev.jangada.kube.model.Json;
 import java.io.IOException;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The revisions of one object, out of the demo's snapshot: a deployment that was changed and deleted. */
+@Tag("gate")
+@Tag("objects")
 class HistoryTest {
 
     private static String source;

@@ -17,10 +17,13 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** {@code jangada get} beside the real kubectl, on a real cluster with every kind in it. */
+@Tag("release")
+@Tag("objects")
 @Lab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LikeKubectlTest {

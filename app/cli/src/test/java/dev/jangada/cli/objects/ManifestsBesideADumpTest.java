@@ -6,10 +6,13 @@ import dev.jangada.cli.CliResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Manifests have what somebody chose to write down, and say nothing of other namespaces. */
+@Tag("gate")
+@Tag("objects")
 class ManifestsBesideADumpTest {
 
     private static final String MAP = "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: %s, namespace: %s}}\n";

@@ -9,10 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code diff -n} compares cluster-scoped objects, except the volumes of other namespaces. */
+@Tag("gate")
+@Tag("objects")
 class NamespaceDiffTest {
 
     private static final String OBJECTS = """

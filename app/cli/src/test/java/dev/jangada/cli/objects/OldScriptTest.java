@@ -17,10 +17,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A dump as the guide's script wrote them in 2017, read, compared, and brought to a cluster of today. */
+@Tag("release")
+@Tag("objects")
 @Standalone
 class OldScriptTest {
 

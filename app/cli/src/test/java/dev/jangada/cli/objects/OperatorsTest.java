@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
  * What ten operators put into a cluster comes back in another one: their definitions, what people wrote, and what the
  * operators generated. The manifests are in {@code operators.yaml}.
  */
+@Tag("release")
+@Tag("objects")
 @Lab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OperatorsTest {

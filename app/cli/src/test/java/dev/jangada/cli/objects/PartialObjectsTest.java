@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
  * An object with a field that is newer than this program is shown, and not brought back without asking: neither out of etcd, nor
  * out of what was written meanwhile.
  */
+@Tag("release")
+@Tag("objects")
 @Tag("lab")
 class PartialObjectsTest {
 

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code get} can read it prints whole, and well-formed; what it cannot it tells on standard error. */
+@Tag("release")
+@Tag("objects")
 @Tag("lab")
 class UnreadObjectsTest {
 

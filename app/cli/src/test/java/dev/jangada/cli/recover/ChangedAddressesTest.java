@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts that boot with other addresses. Those of the lab end with 11, 12 and so on. */
+@Tag("nightly")
+@Tag("repair")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(1800)
 class ChangedAddressesTest {
 

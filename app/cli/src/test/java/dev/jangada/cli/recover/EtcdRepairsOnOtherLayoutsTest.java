@@ -14,9 +14,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The repairs of etcd on Kubespray's layout, and on a single node. */
+@Tag("nightly")
+@Tag("repair")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(1200)
 class EtcdRepairsOnOtherLayoutsTest {
 

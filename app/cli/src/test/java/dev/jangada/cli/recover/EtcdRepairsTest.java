@@ -10,10 +10,13 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The repairs of etcd on hosts that the real kubeadm installed. */
+@Tag("nightly")
+@Tag("repair")
 @Standalone
 class EtcdRepairsTest extends OneClusterRepairs {
 

@@ -8,9 +8,12 @@ import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.Wait;
 import java.time.Duration;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Broken, deleted and stray files on hosts that the real kubeadm installed. */
+@Tag("nightly")
+@Tag("repair")
 @Standalone
 class HostFileRepairTest extends OneClusterRepairs {
 

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Disasters in which the obvious plan is harmful, on hosts that the real kubeadm installed. Each test leaves the cluster working. */
+@Tag("release")
+@Tag("recovery")
 @Standalone
 @Tag("root")
 // The longest class, which would otherwise run alone at the end.
@@ -97,7 +99,6 @@ class KubeadmDisastersTest {
     }
 
     @Test
-    @Tag("full")
     @Order(3)
     void aKilledRepairIsAbortedAndRunAgain(@TempDir Path folder) throws IOException {
         new RepairSample(new RepairLab(cluster, folder)).aManifestHasATypo();
@@ -105,7 +106,6 @@ class KubeadmDisastersTest {
 
     /** kubeadm gives the first node an --initial-cluster with itself alone, so without data it starts a new, healthy cluster. A later test changes that. */
     @Test
-    @Tag("full")
     @Order(4)
     void anEmptyClusterDoesNotReplaceTheOnlyRealData(@TempDir Path folder) throws IOException {
         String inventory = cluster.inventory().toString();
@@ -171,7 +171,6 @@ class KubeadmDisastersTest {
 
     /** After a power cut, the members with the longest logs have pages of zeros in their databases. */
     @Test
-    @Tag("full")
     void damagedDatabasesAreNotChosen() {
         var _ = cluster.host("node1").shell(STOP);
         await(() -> cluster.etcdctl("node2", "put", "/after-node1-stopped", "x").exit() == 0);

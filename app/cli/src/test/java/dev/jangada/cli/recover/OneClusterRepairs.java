@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Long tests that run in order on three nodes that the real kubeadm installed. Each leaves the cluster working. */
 @Tag("root")
-@Tag("full")
 @Timeout(1500)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

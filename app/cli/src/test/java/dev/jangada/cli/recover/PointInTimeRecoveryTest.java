@@ -26,8 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A control plane is recovered to a moment after its backup: first from the WAL of its member, then from a recorder's changes. */
+@Tag("release")
+@Tag("recovery")
 @Standalone
-@Tag("full")
 class PointInTimeRecoveryTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(4);

@@ -35,9 +35,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three etcd hosts that are known only from an inventory, and a fourth host that runs the recorder as a service. */
+@Tag("release")
+@Tag("recovery")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(1200)
 @SuppressWarnings("NullAway.Init") // start() sets the fields
 class RecorderOnHostsTest {

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code recover} does not do, also with {@code --yes}. */
+@Tag("gate")
+@Tag("recovery")
 class RefusedRecoveryTest {
 
     @TempDir
@@ -42,6 +44,7 @@ class RefusedRecoveryTest {
 
     @Tag("lab")
     @Test
+    @Tag("release")
     void anUnknownHostIsNotConnected() throws IOException {
         try (SshServer server = SshServer.start()) {
             CliResult refused = run(inventory(server.port()));

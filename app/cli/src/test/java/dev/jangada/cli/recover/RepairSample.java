@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The repairs that every build runs. All others, and a kill after each step, are tagged {@code full}. */
+/** The repairs that every release tests. All others, and a kill after each step, run nightly. */
 record RepairSample(RepairLab lab) {
 
     private static final String REJECTED = "unknown flag: --leader-elekt";

@@ -15,9 +15,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code status} and {@code recover plan} name the same causes, on hosts that the real kubeadm installed. */
+@Tag("nightly")
+@Tag("repair")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(1200)
 class SharedDiagnosisTest {
     private static final String STOP = "systemctl stop kubelet; crictl ps -q | xargs -r crictl stop -t 0";

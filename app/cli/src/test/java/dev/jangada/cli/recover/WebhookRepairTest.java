@@ -7,9 +7,12 @@ import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Webhooks and APIServices without a backend, on hosts that the real kubeadm installed. */
+@Tag("nightly")
+@Tag("repair")
 @Standalone
 class WebhookRepairTest extends OneClusterRepairs {
 

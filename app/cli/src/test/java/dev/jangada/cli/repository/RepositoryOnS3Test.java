@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands on a bucket behind TLS with a private authority, named in the settings. */
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 class RepositoryOnS3Test {
 

@@ -25,6 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands on a bucket that has lost the files of a real cluster, with its volumes and its change log. */
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 class RescueCommandTest {
 
@@ -197,7 +199,7 @@ class RescueCommandTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aPruneShowsTheOldVersionsAndThatNothingRemovesThem() {
         CliResult prune = run("backup prune --yes -r " + url);
 

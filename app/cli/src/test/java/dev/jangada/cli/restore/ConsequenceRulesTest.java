@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The consequences of single writes, planned against manifests. {@link ConsequencesInClusterTest} checks the rules against real controllers,
  * and docs/design/consequences.md names the source of each.
  */
+@Tag("gate")
+@Tag("restore")
 class ConsequenceRulesTest {
     private static final String REPLACE = "--existing replace";
     private static final String DELETES_PVCS =

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever the real controllers delete, evict or start after a restore was named in its plan. */
+@Tag("release")
+@Tag("restore")
 @Standalone
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -73,7 +75,7 @@ class ConsequencesInClusterTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     @Timeout(3600)
     void manyRandomRestoresAndTheirUndos() {
         randomRestores(3, Long.getLong("jangada.seeds", 100));

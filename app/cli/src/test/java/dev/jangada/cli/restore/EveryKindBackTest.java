@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A dump of every kind, custom ones and admission included, goes to an empty cluster as the command says at its end. */
+@Tag("nightly")
+@Tag("restore")
 @Standalone
-@Tag("full")
 class EveryKindBackTest {
 
     private static final int OBJECTS = 400;

@@ -14,8 +14,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("restore")
 class GapSummaryTest {
 
     private static final PrintWriter NOWHERE = new PrintWriter(Writer.nullWriter());

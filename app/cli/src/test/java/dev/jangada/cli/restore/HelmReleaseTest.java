@@ -30,11 +30,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores of releases that the real Helm has installed, and what Helm does afterwards. */
+@Tag("release")
+@Tag("restore")
 @Standalone
 @Timeout(600)
 @SuppressWarnings("NullAway.Init") // start() sets the field

@@ -12,10 +12,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Manifests that do not say their namespace, against a cluster: they mean what kubectl makes of them. */
+@Tag("release")
+@Tag("restore")
 @Standalone
 class ManifestsTest {
 

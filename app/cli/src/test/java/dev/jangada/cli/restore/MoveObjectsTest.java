@@ -21,12 +21,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What controllers remember and announce, in moves and restores between two API servers. The tests write what those controllers would. */
+@Tag("release")
+@Tag("restore")
 @Standalone
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

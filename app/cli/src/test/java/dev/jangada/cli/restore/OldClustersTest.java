@@ -30,6 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups of real old Kubernetes versions restore into the current one, without the old version's built-in objects. */
+@Tag("release")
+@Tag("restore")
 @Standalone
 class OldClustersTest {
 
@@ -45,7 +47,7 @@ class OldClustersTest {
         isRestored(17);
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @ValueSource(ints = {21, 25, 29})
     void isRestored(int minor) throws IOException {

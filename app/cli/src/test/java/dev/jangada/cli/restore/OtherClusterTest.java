@@ -17,11 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A release of the real Helm goes to a cluster with other classes, or to a second namespace. Jangada has the settings of its setup. */
+@Tag("release")
+@Tag("restore")
 @Standalone
 @Timeout(600)
 class OtherClusterTest {

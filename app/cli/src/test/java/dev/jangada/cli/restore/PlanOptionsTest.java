@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.lab.source.FakeSource;
 import dev.jangada.operations.restore.RestoreArguments;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Each option of a plan selects its own flag, and is printed as it was typed. */
+@Tag("gate")
+@Tag("restore")
 class PlanOptionsTest {
 
     @ParameterizedTest

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -34,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code volumes rebind} in a cluster that was restored by other means: volumes hold the uids that their claims had, and
  * what stands there under the claims' names now is theirs, or is not.
  */
+@Tag("release")
+@Tag("volume-restore")
 @Standalone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What old restores saved can be removed, but not what may be the last copy. A real plan; what came of it is made up. */
+@Tag("gate")
+@Tag("restore")
 class RemovedRestoreTest {
 
     private static final String OLD = "20260101-000000-001";

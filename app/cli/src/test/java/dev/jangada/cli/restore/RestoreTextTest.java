@@ -17,8 +17,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("restore")
 class RestoreTextTest {
 
     private static final PrintWriter NOWHERE = new PrintWriter(Writer.nullWriter());

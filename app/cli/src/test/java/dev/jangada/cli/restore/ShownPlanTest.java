@@ -11,10 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person reads of a plan before saying yes. */
+@Tag("gate")
+@Tag("restore")
 class ShownPlanTest {
 
     private static final String BINDING = """

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where the old objects cannot be saved, nothing is overwritten: the last copy of them would be gone. */
+@Tag("release")
+@Tag("restore")
 @Standalone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)

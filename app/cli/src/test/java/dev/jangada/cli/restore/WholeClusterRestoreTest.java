@@ -37,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
  * have joined and that is empty otherwise. Both have a controller-manager, so what would be bound wrongly, collected as
  * garbage or run again would be seen.
  */
+@Tag("release")
+@Tag("restore")
 @Standalone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
@@ -79,7 +81,7 @@ class WholeClusterRestoreTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aDumpComesBack() {
         try (ControlPlane large = ControlPlane.start()) {
             Path all = folder.resolve("all");

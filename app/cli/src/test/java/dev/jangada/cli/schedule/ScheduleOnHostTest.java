@@ -28,6 +28,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
 /** The timer on a real host, with its real systemd. */
+@Tag("release")
+@Tag("status")
 @Standalone
 @Tag("root")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -135,7 +137,7 @@ final class ScheduleOnHostTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aFleetHasATimerForEachCluster() {
         installed.settings("");
         host.write("/etc/jangada/fleet/north/jangada.yaml", host.read(InstalledHost.SETTINGS));
@@ -160,7 +162,7 @@ final class ScheduleOnHostTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void volumeBackupsDoNotDelayTheNextBackup() {
         installed.settings("");
         // In its own scope, the process waits for the passphrase until the test opens the pipe.
@@ -237,7 +239,7 @@ final class ScheduleOnHostTest {
 
     /** A link leads to the disk of the repository. What it is mounted from goes away, and comes back while a run waits. */
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void theDiskOfTheRepositoryIsMountedAndWaitedFor() {
         installed.settings("");
         onHost("mkdir -p /srv/nas/disk /mnt/nas && ln -s /mnt/nas /srv/backups");
@@ -291,7 +293,7 @@ final class ScheduleOnHostTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aRunThatWasMissedIsCaughtUpAfterTheNextStart() throws IOException {
         installed.settings("");
         // A change of the administrator's, as the unit says where it belongs; an installation leaves it alone.
@@ -316,7 +318,7 @@ final class ScheduleOnHostTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aRunThatThePowerCutInterruptedDoesNotHinderTheNext() {
         installed.settings("");
         installed.must("schedule", "install");

@@ -8,8 +8,11 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("status")
 class ScheduleRunCommandTest {
 
     private static Terminal terminal(Map<String, String> environment, boolean isInteractive) {

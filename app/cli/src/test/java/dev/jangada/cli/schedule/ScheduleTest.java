@@ -32,10 +32,13 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs without anybody there, against a real cluster. */
+@Tag("release")
+@Tag("status")
 @Standalone
 class ScheduleTest {
 

@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A scheduled drill under a real systemd. This host shares the network of the machine and may not configure one, so it cannot isolate. */
+@Tag("nightly")
+@Tag("drills")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(900)
 final class ScheduledDrillOnHostTest {
 

@@ -27,11 +27,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real clients get the same from a cluster and from its backup, and can change nothing there. */
+@Tag("release")
+@Tag("serve")
 @Standalone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ServeCommandTest {

@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The answers to clients whose backup can no longer be read: a sentence, and never a part of a list as if it were complete. */
+@Tag("gate")
+@Tag("serve")
 class ServedBackupTest {
 
     private static final String SECRETS = "/api/v1/namespaces/shop/secrets";

@@ -8,10 +8,13 @@ import dev.jangada.cli.SampleDumps;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Jangada itself as a client of its server: every object arrives as it is in the source. */
+@Tag("gate")
+@Tag("serve")
 class ServedDumpTest {
 
     @Test

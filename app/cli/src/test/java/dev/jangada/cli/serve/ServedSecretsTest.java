@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The token is in the kubeconfig and nowhere else, also after the server was killed, and of the served Secrets nothing is anywhere unless a
  * client asks for them.
  */
+@Tag("release")
+@Tag("serve")
 @Standalone
 class ServedSecretsTest {
 

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The setup with real API servers and a real sshd in front of a stand-in node. It installs no units on the machine of the test. */
+@Tag("release")
+@Tag("setup")
 @Standalone
 final class SetupCommandTest {
 
@@ -403,7 +405,7 @@ final class SetupCommandTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aClusterThatIsNotRecoveredCanBeReplaced() throws IOException {
         cluster.api().post("/api/v1/namespaces/default/configmaps", TestObjects.object("ConfigMap", "of-the-first"));
         use(cluster);
@@ -426,7 +428,7 @@ final class SetupCommandTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aBucketIsLockedOnlyIfAPersonSaysSo() throws IOException {
         use(cluster);
         try (S3Gateway s3 = S3Gateway.start()) {

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real hosts with etcd, of which nothing is known but an inventory. There is no API server. */
+@Tag("release")
+@Tag("status")
 @Tag("lab")
 @Tag("root")
 class HostsStatusTest {

@@ -23,9 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Common failures on hosts that the real kubeadm installed: {@code status} names the cause, and the commands that it recommends work. */
+@Tag("nightly")
+@Tag("status")
 @Standalone
 @Tag("root")
-@Tag("full")
 @SuppressWarnings("NullAway.Init") // start() sets the fields
 final class KubeadmStatusTest {
 

@@ -13,10 +13,13 @@ import dev.jangada.lab.SourceCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page as a user sees it, of real servers. */
+@Tag("release")
+@Tag("status")
 @Lab
 class StatusTest {
 

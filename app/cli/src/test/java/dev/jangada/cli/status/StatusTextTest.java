@@ -9,10 +9,13 @@ import java.io.Writer;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a status says about a recorder that may have been killed. */
+@Tag("gate")
+@Tag("status")
 final class StatusTextTest {
     private static final Instant STORED = Instant.parse("2026-12-24T12:00:00Z");
 

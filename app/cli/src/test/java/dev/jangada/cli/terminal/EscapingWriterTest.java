@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("cli")
 class EscapingWriterTest {
 
     /** U+009B begins an escape sequence as ESC [ does; U+202E turns the rest of the line round. */

@@ -10,11 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How text is laid out: wrapping, steps, durations and reports. */
+@Tag("gate")
+@Tag("cli")
 final class LayoutTest {
 
     private final StringWriter out = new StringWriter();

@@ -21,8 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups that the real Velero writes now, with every sort of selection. */
+@Tag("nightly")
+@Tag("objects")
 @Standalone
-@Tag("full")
 class RealVeleroTest {
 
     /**

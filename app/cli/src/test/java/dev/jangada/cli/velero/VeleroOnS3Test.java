@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads Velero's backups from a bucket behind TLS with a private CA. */
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 class VeleroOnS3Test {
 

@@ -11,10 +11,13 @@ import dev.jangada.lab.Standalone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores a stored backup that the real Velero wrote. */
+@Tag("release")
+@Tag("objects")
 @Standalone
 class VeleroRestoreTest {
 

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replicated store on two nodes, and volumes whose protection file times alone do not show. */
+@Tag("release")
+@Tag("applications")
 @Standalone
 @Tag("root")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

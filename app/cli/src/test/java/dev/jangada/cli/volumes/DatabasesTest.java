@@ -40,9 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
  * Five real databases under transfers on a kubeadm host, which is protected by nothing but {@code jangada setup}. The kubelet gives each Pod
  * a control group. {@code -Djangada.rounds} sets the number of backups and restores.
  */
+@Tag("nightly")
+@Tag("databases")
 @Standalone
 @Tag("root")
-@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(2400)

@@ -22,9 +22,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Excluded paths, mounts and owners in {@code hostPath} volumes on a real node. Each test has its own namespace. */
+@Tag("nightly")
+@Tag("volumes")
 @Standalone
 @Tag("root")
-@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(1200)
 @SuppressWarnings("NullAway.Init") // start(), createRepository() and JUnit set the fields

@@ -25,9 +25,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores under the real CloudNativePG and the real kustomize-controller of Flux, on a kubeadm host that only {@code jangada setup} protects. */
+@Tag("nightly")
+@Tag("applications")
 @Standalone
 @Tag("root")
-@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(1500)

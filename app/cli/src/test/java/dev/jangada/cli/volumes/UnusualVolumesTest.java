@@ -30,9 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
  * NFS and block volumes, wrong and lost nodes, and a broken snapshot driver, on two real nodes. Jangada logs in as an ordinary user with
  * sudo. Each test has its own namespace.
  */
+@Tag("nightly")
+@Tag("volumes")
 @Standalone
 @Tag("root")
-@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(1200)
 @SuppressWarnings("NullAway.Init") // start() and JUnit set the fields

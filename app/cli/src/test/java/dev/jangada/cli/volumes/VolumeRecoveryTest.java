@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sample of volume backups that every build runs on a real node. {@link VolumeStorageTest} has the other cases. */
+@Tag("release")
+@Tag("volume-restore")
 @Standalone
 @Tag("root")
 @Order(1)

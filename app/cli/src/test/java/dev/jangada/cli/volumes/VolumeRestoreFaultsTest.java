@@ -30,9 +30,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores of volume data that are killed or cannot write, on a real node with the local-path provisioner. */
+@Tag("nightly")
+@Tag("volume-restore")
 @Standalone
 @Tag("root")
-@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // start(), createRepository() and backUp() set the fields
 final class VolumeRestoreFaultsTest {

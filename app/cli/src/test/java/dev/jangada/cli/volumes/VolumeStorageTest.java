@@ -23,9 +23,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Volume backups and restores on two real nodes, with the local-path provisioner and the CSI sidecars. */
+@Tag("nightly")
+@Tag("volumes")
 @Standalone
 @Tag("root")
-@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // start() and JUnit set the fields
 final class VolumeStorageTest {

@@ -54,9 +54,10 @@ import org.junit.jupiter.api.io.TempDir;
  * Drills that start real databases and applications on a kubeadm host, whose Pods have a real network without NetworkPolicies. The mail
  * server is a stand-in that records who connects. {@code -Djangada.megabytes} sets the size of the database whose drill is timed.
  */
+@Tag("nightly")
+@Tag("drills")
 @Standalone
 @Tag("root")
-@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(1500)

@@ -25,12 +25,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A watch that is held for an hour costs what its beginning costs: the source is read once, and the rest is one wait. What cannot be read is never
  * taken for "there are none".
  */
+@Tag("gate")
+@Tag("serve")
 class LongWatchTest {
 
     private static final CommandHints NO_HINTS = new CommandHints() {

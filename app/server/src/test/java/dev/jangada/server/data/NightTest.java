@@ -26,9 +26,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A hole is loud, and what retention has removed is none. */
+@Tag("gate")
+@Tag("serve")
 class NightTest {
 
     /** A Friday. */

@@ -12,11 +12,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A search in the index finds what a search in the backup finds, in the same order. */
+@Tag("gate")
+@Tag("serve")
 class ObjectIndexTest {
 
     private final FakeSource source = new FakeSource("backup:test");

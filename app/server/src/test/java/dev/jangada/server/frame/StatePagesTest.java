@@ -9,9 +9,12 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a page says when something went wrong. */
+@Tag("gate")
+@Tag("web-ui")
 class StatePagesTest {
 
     private static PageContext context(String method) {

@@ -9,10 +9,13 @@ import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The certificate that is made for this machine is kept, so that browsers warn of it once. */
+@Tag("gate")
+@Tag("web-ui")
 class CertificateFilesTest {
 
     @Test

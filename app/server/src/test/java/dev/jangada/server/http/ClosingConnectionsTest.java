@@ -16,11 +16,14 @@ import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Source of the frames: RFC 9113, section 6; of the headers: RFC 7541. */
+@Tag("gate")
+@Tag("web-ui")
 class ClosingConnectionsTest {
     private static final int HEADERS = 1;
     private static final int SETTINGS = 4;

@@ -8,8 +8,11 @@ import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("web-ui")
 class JobsTest {
     @Test
     void aJobEndsWithItsFirstFailureEvenIfTheCleanupFails() {

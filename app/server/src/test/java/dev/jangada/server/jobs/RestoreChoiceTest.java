@@ -7,9 +7,12 @@ import dev.jangada.kube.cluster.restore.VolumePolicy;
 import dev.jangada.lab.source.FakeSource;
 import dev.jangada.server.jobs.RestoreChoice.Extent;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A form without a choice must not mean the whole cluster. */
+@Tag("gate")
+@Tag("web-ui")
 class RestoreChoiceTest {
 
     private static RestoreChoice choice(List<String> namespaces, String kinds, String names, String labels) {

@@ -16,8 +16,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("web-ui")
 class SessionsTest {
 
     private Instant now = Instant.parse("2026-12-18T12:00:00Z");

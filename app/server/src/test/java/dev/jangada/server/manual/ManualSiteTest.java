@@ -29,6 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The site of the manual, built as CONTRIBUTING.md says, in a real browser. With {@code -Djangada.pictures}, its pictures are in {@code target/manual}. */
+@Tag("release")
+@Tag("manual")
 @Standalone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
@@ -80,7 +82,7 @@ class ManualSiteTest {
         look("/pt-BR/commands/restore.html", PHONE);
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @ValueSource(strings = {"/recover.html", "/settings.html", "/pt-BR/commands/restore.html"})
     void everyoneCanReadLongPages(String page) {

@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -30,6 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests as a reverse proxy forwards them after it has ended TLS. The addresses in headers are only text; nothing connects to them. */
+@Tag("gate")
+@Tag("web-ui")
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BehindProxyTest {

@@ -12,11 +12,14 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The timeline of changes in a real browser, from the hint on the overview to the restored objects. */
+@Tag("release")
+@Tag("web-ui")
 @Standalone
 @Timeout(400)
 class ChangesInBrowserTest {

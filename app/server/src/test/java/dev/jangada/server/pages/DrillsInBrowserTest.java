@@ -23,11 +23,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A drill on the overview, and its report. */
+@Tag("release")
+@Tag("drills")
 @Lab
 @Timeout(300)
 class DrillsInBrowserTest {

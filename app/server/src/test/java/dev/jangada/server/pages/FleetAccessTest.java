@@ -23,12 +23,15 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An administrator visits every page and sends every form of one cluster. Other users then request the same addresses. */
+@Tag("gate")
+@Tag("web-ui")
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FleetAccessTest {

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user signs in, finds a cluster in the overview, enters it and returns. */
+@Tag("release")
+@Tag("web-ui")
 @Tag("lab")
 @Timeout(300)
 class FleetInBrowserTest {

@@ -15,11 +15,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The overview of a fleet, and when its clusters are opened and closed. */
+@Tag("gate")
+@Tag("web-ui")
 @Timeout(180)
 class FleetOverviewTest {
 

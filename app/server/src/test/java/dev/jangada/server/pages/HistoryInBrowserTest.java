@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** "What changed, and who changed it?", from the search to the reverted object. */
+@Tag("release")
+@Tag("web-ui")
 @Lab
 @Timeout(300)
 class HistoryInBrowserTest {

@@ -26,11 +26,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A volume that was backed up empty, as after its disk was not mounted. */
+@Tag("release")
+@Tag("web-ui")
 @Lab
 @Timeout(300)
 class HoldsInBrowserTest {

@@ -44,6 +44,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The alert rules and the dashboard, in a real Prometheus that asks the server and reads what scheduled runs write. */
+@Tag("release")
+@Tag("web-ui")
 @Tag("lab")
 @Timeout(120)
 class MonitoringTest {

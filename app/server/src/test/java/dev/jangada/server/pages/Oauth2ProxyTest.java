@@ -26,8 +26,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A fleet below a path prefix of the real oauth2-proxy, configured as in the manual. */
+@Tag("nightly")
+@Tag("web-ui")
 @Tag("lab")
-@Tag("full")
 @Timeout(300)
 class Oauth2ProxyTest {
 

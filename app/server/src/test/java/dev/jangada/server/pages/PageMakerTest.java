@@ -6,10 +6,13 @@ import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.Section;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Pages that take long are fetched by asking again, but not if something was changed meanwhile. */
+@Tag("gate")
+@Tag("web-ui")
 @Timeout(30)
 class PageMakerTest {
 

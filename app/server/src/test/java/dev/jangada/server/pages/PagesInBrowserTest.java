@@ -37,6 +37,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages in a real browser. With {@code -Djangada.pictures}, their pictures are in {@code target/pages}. */
+@Tag("release")
+@Tag("web-ui")
 @Lab
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -114,7 +116,7 @@ class PagesInBrowserTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void everyPageCanBeReadInBothLanguagesAtBothWidths() throws Exception {
         lookAtEveryPage(true);
     }

@@ -13,11 +13,14 @@ import dev.jangada.server.login.UserFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** As a person without the link: signs in with a password, finds what is gone in some backup, and sees what happened just before it. */
+@Tag("release")
+@Tag("web-ui")
 @Lab
 @Timeout(180)
 class PasswordInBrowserTest {

@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -34,6 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages as other machines reach them: over TLS, with a password, and nothing without. */
+@Tag("gate")
+@Tag("web-ui")
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RemoteAccessTest {

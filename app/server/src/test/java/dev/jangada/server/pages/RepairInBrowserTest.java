@@ -8,11 +8,14 @@ import dev.jangada.server.browser.Tab;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The causes of an outage and an unfinished repair, in a real browser. */
+@Tag("release")
+@Tag("web-ui")
 @Standalone
 @Timeout(300)
 class RepairInBrowserTest {

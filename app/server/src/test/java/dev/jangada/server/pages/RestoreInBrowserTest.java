@@ -39,12 +39,15 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores that could leave an application stopped or without its data. The cluster has no nodes, so no Pod runs. */
+@Tag("release")
+@Tag("web-ui")
 @Lab
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

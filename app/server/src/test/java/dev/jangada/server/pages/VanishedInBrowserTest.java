@@ -13,11 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup whose snapshot file was deleted from the storage. */
+@Tag("release")
+@Tag("web-ui")
 @Lab
 @Timeout(300)
 class VanishedInBrowserTest {

@@ -42,12 +42,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The volumes of a backup, their files, and downloads. */
+@Tag("release")
+@Tag("web-ui")
 @Lab
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

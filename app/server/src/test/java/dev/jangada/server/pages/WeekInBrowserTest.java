@@ -16,11 +16,14 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A tagged backup, a deleted namespace and a paused schedule, in a real browser. */
+@Tag("release")
+@Tag("web-ui")
 @Standalone
 @Timeout(400)
 class WeekInBrowserTest {

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever happens on the way of a snapshot, there is no file afterwards. */
+@Tag("release")
+@Tag("etcd")
 @Tag("lab")
 class BrokenStreamTest {
 

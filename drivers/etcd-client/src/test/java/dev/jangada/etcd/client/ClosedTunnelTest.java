@@ -15,8 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("etcd")
 class ClosedTunnelTest {
     @Test
     void aStoppedMemberBehindATunnelIsNotTakenForOneWithoutTls() throws IOException, NoSuchAlgorithmException {

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a client is told, against what etcd's own tools are told. */
+@Tag("release")
+@Tag("etcd")
 @Tag("lab")
 class EtcdClientTest {
 
@@ -25,7 +27,7 @@ class EtcdClientTest {
         compare(version);
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @EnumSource(names = {"V3_5", "V3_7"})
     void seesItInTheOtherVersionsToo(EtcdVersion version) {

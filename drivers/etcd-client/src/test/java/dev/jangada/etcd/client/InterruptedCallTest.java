@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Somebody ends a command while it waits for a member that is silent: that is no fault of the member. */
+@Tag("gate")
+@Tag("etcd")
 @Timeout(60)
 class InterruptedCallTest {
 

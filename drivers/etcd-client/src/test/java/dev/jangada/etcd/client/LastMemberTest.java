@@ -23,6 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two of three members are lost: what the third has can be saved all the same, if it is named. */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 class LastMemberTest {
 
@@ -35,7 +37,7 @@ class LastMemberTest {
         save(EtcdVersion.V3_6);
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @EnumSource(names = {"V3_4", "V3_5", "V3_7"})
     void inTheOtherVersionsToo(EtcdVersion version) {

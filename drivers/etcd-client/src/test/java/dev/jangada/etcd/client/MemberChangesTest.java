@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.lab.EtcdCluster;
 import dev.jangada.lab.Standalone;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@Tag("release")
+@Tag("etcd")
 @Standalone
 @Timeout(120)
 class MemberChangesTest {

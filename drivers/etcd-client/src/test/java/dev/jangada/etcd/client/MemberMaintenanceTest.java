@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("release")
+@Tag("etcd")
 @Standalone
 @Timeout(120)
 class MemberMaintenanceTest {
@@ -25,7 +27,7 @@ class MemberMaintenanceTest {
         freeSpace(version);
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @Timeout(900) // These versions may have to be built first.
     @ParameterizedTest
     @EnumSource(names = {"V3_5", "V3_7"})

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("release")
+@Tag("etcd")
 @Standalone
 class SnapshotSaverTest {
 
@@ -44,7 +46,7 @@ class SnapshotSaverTest {
         saveAndRestore(version);
     }
 
-    @Tag("full")
+    @Tag("nightly")
     @ParameterizedTest
     @EnumSource(names = {"V3_5", "V3_7"})
     void inTheOtherVersionsToo(EtcdVersion version) throws IOException {

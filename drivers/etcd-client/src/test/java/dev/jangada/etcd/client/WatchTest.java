@@ -13,9 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The watch on all keys, on a real etcd with TLS that splits responses above about 600 kB. */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 final class WatchTest {
 

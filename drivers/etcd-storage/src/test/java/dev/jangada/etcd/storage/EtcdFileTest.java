@@ -27,10 +27,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a user can have of an etcd. */
+@Tag("gate")
+@Tag("etcd")
 class EtcdFileTest {
 
     private static final String LOG = WalWriter.FIRST_FILE;

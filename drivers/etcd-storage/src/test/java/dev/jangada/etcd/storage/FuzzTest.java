@@ -16,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Damaged files: never a crash, never without end, never more memory than a small heap has. With a checksum every damage is
  * found; without one, every damage of the structure.
  */
+@Tag("gate")
+@Tag("etcd")
 @Tag("long")
 class FuzzTest {
 
@@ -28,7 +30,7 @@ class FuzzTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void tenThousandDamages() {
         run(10_000, 1);
     }

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** 256 MiB of heap are enough for a file of 4 GiB with values of 1 KiB, and for smaller files as much less. */
+@Tag("release")
+@Tag("etcd")
 @Tag("lab")
 class HeapTest {
 
@@ -32,7 +34,7 @@ class HeapTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void fourGigabytesAreDoneIn256MegabytesOfHeap() throws IOException {
         Map<String, Long> ours = work(4L << 30, "-Xmx256m");
         String file = folder.resolve("big.db").toString();

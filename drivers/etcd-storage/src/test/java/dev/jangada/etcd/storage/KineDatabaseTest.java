@@ -27,10 +27,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SQLite databases from a stand-in for kine. {@code KineTest} reads one of the real program. */
+@Tag("gate")
+@Tag("etcd")
 final class KineDatabaseTest {
 
     @TempDir

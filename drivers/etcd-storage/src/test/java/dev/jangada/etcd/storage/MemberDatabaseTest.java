@@ -16,10 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The database of a member whose log is ahead: what is read is made of both, but what lies there is what is checked. */
+@Tag("gate")
+@Tag("etcd")
 class MemberDatabaseTest {
 
     private static final long PAGE = 4096;

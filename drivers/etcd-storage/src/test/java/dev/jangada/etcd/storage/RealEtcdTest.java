@@ -18,6 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What we read of files of real servers is what the servers and their own tools say. */
+@Tag("release")
+@Tag("etcd")
 @Tag("lab")
 class RealEtcdTest {
 
@@ -32,7 +34,7 @@ class RealEtcdTest {
 
     @ParameterizedTest
     @MethodSource("dev.jangada.etcd.storage.Servers#rest")
-    @Tag("full")
+    @Tag("nightly")
     void snapshotsOfOtherVersionsToo(EtcdVersion version) throws IOException {
         compare(version);
     }

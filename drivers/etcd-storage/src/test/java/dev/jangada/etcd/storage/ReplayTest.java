@@ -38,6 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random requests of every kind to real servers that write nothing to their database, so that a power cut leaves them with
  * their log alone: what we make of it is what the server makes of it when it starts again.
  */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 class ReplayTest {
 
@@ -56,7 +58,7 @@ class ReplayTest {
 
     @ParameterizedTest
     @MethodSource({"dev.jangada.etcd.storage.Servers#sample", "dev.jangada.etcd.storage.Servers#rest"})
-    @Tag("full")
+    @Tag("nightly")
     void manyLogsOfEveryVersionToo(EtcdVersion version) {
         replay(version, 10, 30);
     }

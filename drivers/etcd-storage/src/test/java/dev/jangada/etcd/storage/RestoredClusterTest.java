@@ -32,6 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What we restore, real servers start from: everything is there, and they work as a cluster. */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 class RestoredClusterTest {
 
@@ -46,7 +48,7 @@ class RestoredClusterTest {
 
     @ParameterizedTest
     @MethodSource("dev.jangada.etcd.storage.Servers#otherRestores")
-    @Tag("full")
+    @Tag("nightly")
     void otherVersionsAndSizesToo(EtcdVersion version, int members, long bump) {
         restoreAndUse(version, members, bump);
     }
@@ -59,7 +61,7 @@ class RestoredClusterTest {
 
     @ParameterizedTest
     @MethodSource("dev.jangada.etcd.storage.Servers#rest")
-    @Tag("full")
+    @Tag("nightly")
     void pastOfOtherVersionsToo(EtcdVersion version) {
         restorePast(version);
     }

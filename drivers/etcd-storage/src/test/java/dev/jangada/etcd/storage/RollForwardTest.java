@@ -32,6 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** After random requests to a real server, an older snapshot and the server's log give the same data as the server has. */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 class RollForwardTest {
 
@@ -51,7 +53,7 @@ class RollForwardTest {
 
     @ParameterizedTest
     @MethodSource({"dev.jangada.etcd.storage.Servers#sample", "dev.jangada.etcd.storage.Servers#rest"})
-    @Tag("full")
+    @Tag("nightly")
     void withEveryVersionAndMoreSeeds(EtcdVersion version) {
         LongStream.rangeClosed(SEED + 1, SEED + 3).forEach(seed -> compare(version, seed));
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** The etcd servers against which this package is tested: a sample in every build, and the rest with the tag {@code full}. */
+/** The etcd servers against which this package is tested: a sample for each release, and the rest nightly. */
 final class Servers {
 
     private static final List<EtcdVersion> SAMPLE = List.of(EtcdVersion.V3_4, EtcdVersion.V3_6);

@@ -9,9 +9,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Extended headers of archives, whole and damaged. */
+@Tag("gate")
+@Tag("etcd")
 class TarEntriesTest {
 
     @Test

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** flannel and Calico of old keep a cluster's network in keys of the v2 API, which no snapshot and no restore has. */
+@Tag("release")
+@Tag("etcd")
 @Tag("lab")
 class V2KeysTest {
 

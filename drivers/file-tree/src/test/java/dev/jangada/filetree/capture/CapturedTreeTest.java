@@ -8,8 +8,11 @@ import dev.jangada.repository.format.NodeAttributes;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("volumes")
 class CapturedTreeTest {
 
     private static CapturedTree withUnreadable(PathSample unreadable) {

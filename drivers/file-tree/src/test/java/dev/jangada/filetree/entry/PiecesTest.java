@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.repository.chunk.Chunker;
 import dev.jangada.repository.format.Id;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
+@Tag("volumes")
 final class PiecesTest {
 
     @ParameterizedTest

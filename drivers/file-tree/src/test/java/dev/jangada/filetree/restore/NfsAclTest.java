@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.repository.format.ExtendedAttribute;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("volumes")
 final class NfsAclTest {
     /** What Linux's client shows for a directory with the mode 755. */
     private static final String PLAIN = "00000003"

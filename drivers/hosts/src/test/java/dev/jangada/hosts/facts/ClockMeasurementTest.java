@@ -10,9 +10,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The offset of a host's clock, measured over a slow connection. */
+@Tag("gate")
+@Tag("hosts")
 class ClockMeasurementTest {
 
     @Test

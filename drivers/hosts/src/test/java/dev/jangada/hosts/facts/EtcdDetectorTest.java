@@ -11,9 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Files as Kubespray 2.31 and kubeadm 1.36 write them. */
+@Tag("gate")
+@Tag("hosts")
 class EtcdDetectorTest {
 
     private static final String UNIT = "/etc/systemd/system/etcd.service";

@@ -16,10 +16,13 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of the output of {@code facts.sh}. */
+@Tag("gate")
+@Tag("hosts")
 class HostFactsTest {
 
     private static final String MARK = "4f1c";

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.hosts.facts.RancherInstallation.Store;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files as the installers of k3s and Rancher write them. {@code RancherTest} runs the script that prints them. */
+@Tag("gate")
+@Tag("hosts")
 final class RancherSettingsTest {
 
     private static final String UNIT = "/etc/systemd/system/k3s.service";

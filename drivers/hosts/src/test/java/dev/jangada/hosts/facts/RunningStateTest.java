@@ -9,9 +9,12 @@ import dev.jangada.hosts.facts.StaticPod.State;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What runs on a host, as opposed to what its files say. The log lines are those of etcd 3.4 to 3.6 and Kubernetes 1.34. */
+@Tag("gate")
+@Tag("hosts")
 class RunningStateTest {
 
     private static final String DIRECTORY = "/etc/kubernetes/manifests/";

@@ -10,10 +10,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code state-db.sh} on this machine, with stand-ins for programs that make it meet a busy database or a full disk. */
+@Tag("gate")
+@Tag("hosts")
 final class StateDbScriptTest {
 
     /** Copies, and then lets the log start over as often as the file {@code restarts} has lines. */

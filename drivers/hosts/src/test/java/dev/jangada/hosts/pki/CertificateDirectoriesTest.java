@@ -9,8 +9,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("certificates")
 class CertificateDirectoriesTest {
 
     /** Kubespray with {@code etcd_cert_dir: /opt/etcd/ssl}. */

@@ -20,12 +20,15 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replaces files of this machine, without a connection. */
+@Tag("gate")
+@Tag("hosts")
 class HostRestoreTest {
 
     private static final Instant NOW = Instant.parse("2026-12-23T23:15:00Z");

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host as Kubespray leaves it, with etcd in a container of Docker; the lab has a stand-in for {@code docker}. */
+@Tag("release")
+@Tag("hosts")
 @Tag("lab")
 @Tag("root")
 class FactsOverSshTest {
@@ -138,7 +140,7 @@ class FactsOverSshTest {
 
     /** Shows that kubelet chooses among manifests, and writes logs, as the facts assume. */
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aCopyOfAManifestIsWhatKubeletRuns() throws IOException {
         try (var cluster = HostCluster.start(
                         options -> options.masters(1).layout(Layout.KUBEADM).kubernetes());

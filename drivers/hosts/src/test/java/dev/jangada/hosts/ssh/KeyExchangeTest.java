@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.lab.SshServer;
 import dev.jangada.lab.Standalone;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The keys of a cluster's CAs are transferred, so a recorded connection must stay safe from quantum computers. */
+@Tag("release")
+@Tag("hosts")
 @Standalone
 class KeyExchangeTest {
     @Test

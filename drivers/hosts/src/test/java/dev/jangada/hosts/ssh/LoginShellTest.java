@@ -8,8 +8,11 @@ import dev.jangada.hosts.LocalHost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("hosts")
 class LoginShellTest {
 
     private static final String CHARACTERS = "ab01c '\"\\$`!*?[]{}()<>|&;#~=%^-\n\t\r\u0001\u007f";

@@ -24,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
+@Tag("hosts")
 class SshTargetsTest {
 
     private static final List<String> LINES = List.of(
@@ -74,6 +76,7 @@ class SshTargetsTest {
     /** Compared with {@code ssh -G}, which prints what it would do. */
     @Test
     @Tag("lab")
+    @Tag("release")
     void configurationFilesMeanWhatTheyMeanForOpenSsh() throws IOException {
         long seed = Long.getLong("jangada.seed", 1);
         var random = new Random(seed);

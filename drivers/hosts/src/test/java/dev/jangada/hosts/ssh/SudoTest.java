@@ -40,6 +40,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Debian's {@code sudo}, with PAM, on a host of its own. */
+@Tag("release")
+@Tag("hosts")
 @Standalone
 @Tag("root")
 class SudoTest {

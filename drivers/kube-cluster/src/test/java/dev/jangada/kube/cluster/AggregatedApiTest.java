@@ -19,10 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A kind that another server keeps, behind a real API server. */
+@Tag("release")
+@Tag("objects")
 @Standalone
 @Timeout(300)
 class AggregatedApiTest {

@@ -13,10 +13,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lab's API server listens on 127.0.0.1 only, so the same port on 127.0.0.2 is a control plane node that is down. */
+@Tag("release")
+@Tag("objects")
 @Lab
 class ApiServerFailoverTest {
 

@@ -18,10 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Discovery in the forms that today's servers no longer show. */
+@Tag("gate")
+@Tag("objects")
 class DiscoveryTest {
 
     private static final String VERBS = "\"verbs\":[\"create\",\"get\",\"list\"]";

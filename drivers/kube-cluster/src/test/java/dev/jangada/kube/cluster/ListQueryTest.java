@@ -9,8 +9,11 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("objects")
 class ListQueryTest {
 
     private static final ResourceKind DEPLOYMENT = kind("apps", "Deployment", "deployments", true);

@@ -20,11 +20,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each way in which a cluster cannot be opened, with the sentence that the user gets. */
+@Tag("gate")
+@Tag("objects")
 @Timeout(60)
 class LiveClusterTest {
 

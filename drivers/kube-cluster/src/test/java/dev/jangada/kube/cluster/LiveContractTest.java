@@ -9,8 +9,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** A running cluster is a source like any other. */
+@Tag("release")
+@Tag("objects")
 @Lab
 final class LiveContractTest extends ObjectSourceContract {
 

@@ -36,11 +36,14 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
 /** Reads a real cluster with a believable workload, and asks kubectl whether it read well. */
+@Tag("release")
+@Tag("objects")
 @Lab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(300)

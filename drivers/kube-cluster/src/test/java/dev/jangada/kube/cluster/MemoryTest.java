@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads far more than fits into the heap of a JVM of its own. */
+@Tag("gate")
+@Tag("objects")
 @Timeout(600)
 class MemoryTest {
 
@@ -35,7 +37,7 @@ class MemoryTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void threeHundredThousandObjectsNeedLittleMore() throws IOException, InterruptedException {
         assertThat(readWith("-Xmx64m", 300_000)).isEqualTo("300000 objects");
     }

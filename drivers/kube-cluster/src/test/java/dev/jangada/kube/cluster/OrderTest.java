@@ -19,11 +19,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reading in order from servers that break pages off, or know neither pages nor order, as extension API servers may. */
+@Tag("gate")
+@Tag("objects")
 @Timeout(60)
 class OrderTest {
 

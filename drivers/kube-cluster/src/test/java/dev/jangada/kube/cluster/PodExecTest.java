@@ -13,10 +13,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What an API server rejects. Running commands needs a kubelet, and is tested in the module {@code volumes}. */
+@Tag("release")
+@Tag("objects")
 @Lab
 @Timeout(120)
 class PodExecTest {

@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a reading does, and says, when a list cannot be read to its end at the revision it began at. */
+@Tag("gate")
+@Tag("objects")
 @Timeout(60)
 class RevisionsTest {
 

@@ -36,6 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each kubeconfig goes to kubectl and to Jangada: both ask the same server as the same user, or neither asks any. */
+@Tag("release")
+@Tag("objects")
 @Tag("lab")
 @Timeout(120)
 class SameAsKubectlTest {

@@ -20,11 +20,14 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How long a server is waited for, how often it is asked meanwhile, and what the user hears of it. */
+@Tag("gate")
+@Tag("objects")
 @Timeout(60)
 class WaitingTest {
 

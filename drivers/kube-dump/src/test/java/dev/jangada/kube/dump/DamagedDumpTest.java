@@ -21,10 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that people edited, programs cut short, and scripts of old wrote. */
+@Tag("gate")
+@Tag("objects")
 class DamagedDumpTest {
 
     private static final String POD =

@@ -7,8 +7,11 @@ import dev.jangada.lab.source.FakeSource;
 import dev.jangada.lab.source.ObjectSourceContract;
 import java.nio.file.Path;
 import java.time.Clock;
+import org.junit.jupiter.api.Tag;
 
 /** A dump as {@link DumpWriter} writes it is a source like any other. */
+@Tag("gate")
+@Tag("objects")
 final class DumpContractTest extends ObjectSourceContract {
 
     @Override

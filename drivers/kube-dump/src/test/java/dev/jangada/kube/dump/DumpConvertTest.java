@@ -15,10 +15,13 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An old dump becomes one that today's cluster takes. */
+@Tag("gate")
+@Tag("objects")
 class DumpConvertTest {
 
     private static final DumpOptions EVERY_KIND = new DumpOptions(SanitizeOptions.GUIDE, true, Selection.ALL, 2, false);

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a dump does when things go wrong, and what it leaves behind. */
+@Tag("gate")
+@Tag("objects")
 class DumpFaultTest {
 
     private static final GroupKind CONFIG_MAP = new GroupKind("", "ConfigMap");
@@ -330,6 +332,7 @@ class DumpFaultTest {
 
     @Test
     @Tag("root")
+    @Tag("release")
     void aFullDiskLeavesNothing() throws Exception {
         Path small = Files.createDirectory(directory.resolve("small"));
         run("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", small.toString());
@@ -349,6 +352,7 @@ class DumpFaultTest {
 
     @Test
     @Tag("root")
+    @Tag("release")
     void aReadOnlyDiskIsASentence() throws Exception {
         Path fixed = Files.createDirectory(directory.resolve("fixed"));
         run("mount", "-t", "tmpfs", "-o", "ro", "tmpfs", fixed.toString());

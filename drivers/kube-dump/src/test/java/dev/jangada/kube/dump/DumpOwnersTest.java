@@ -26,10 +26,13 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which objects a dump leaves to their owners, and that a comparison with its source leaves out the same. */
+@Tag("gate")
+@Tag("objects")
 class DumpOwnersTest {
 
     private static final GroupKind DEPLOYMENT = new GroupKind("apps", "Deployment");

@@ -24,10 +24,13 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What goes into a dump comes out of it. */
+@Tag("gate")
+@Tag("objects")
 class DumpRoundTripTest {
 
     private static final DumpOptions EVERYTHING = new DumpOptions(SanitizeOptions.NONE, true, Selection.ALL, 3, false);

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Large dumps: time, memory, and files of more than 2 GiB. */
+@Tag("gate")
+@Tag("objects")
 class DumpScaleTest {
 
     private static final List<String> KINDS = List.of("configmaps", "secrets", "deployments.apps", "services");
@@ -90,7 +92,7 @@ class DumpScaleTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void anIndexOf300000ObjectsIsSmall() {
         dump(75_000, 600);
         long before = heap();
@@ -107,7 +109,7 @@ class DumpScaleTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aFileOfMoreThan2GiBIsWrittenAndRead() throws IOException {
         dump(600, 1_000_000);
         assertThat(Files.size(directory.resolve("d/cluster-dump.json"))).isGreaterThan(1L << 31);

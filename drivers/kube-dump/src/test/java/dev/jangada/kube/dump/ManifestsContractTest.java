@@ -5,8 +5,11 @@ import dev.jangada.lab.source.ObjectSourceContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 /** A file of manifests in any order is a source like any other. */
+@Tag("gate")
+@Tag("objects")
 final class ManifestsContractTest extends ObjectSourceContract {
 
     @Override

@@ -27,10 +27,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A dump takes the place of another one at once, whatever comes between. */
+@Tag("gate")
+@Tag("objects")
 class ReplacedDumpTest {
 
     private static final DumpOptions FORCE = new DumpOptions(SanitizeOptions.NONE, true, Selection.ALL, 2, true);

@@ -24,10 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever objects {@code get} prints, and however somebody saves them: read again they are the same. */
+@Tag("gate")
+@Tag("objects")
 class SavedManifestsTest {
 
     private static final int ROUNDS = 60;

@@ -10,8 +10,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("objects")
 class OrderedPassesTest {
 
     private static final String VALUE = "x".repeat(3 << 20);

@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which objects are less than what was stored, kept beside them. */
+@Tag("gate")
+@Tag("objects")
 class PartialObjectsTest {
 
     private static KubeObject map(String name) {

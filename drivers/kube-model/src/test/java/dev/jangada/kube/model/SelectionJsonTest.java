@@ -3,8 +3,11 @@ package dev.jangada.kube.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("objects")
 class SelectionJsonTest {
 
     private static final Selection SOME = Selection.ALL

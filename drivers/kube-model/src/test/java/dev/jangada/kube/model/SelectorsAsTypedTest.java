@@ -9,8 +9,11 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 
 /** Selectors with blanks wherever people put them, beside what each part of them means by Kubernetes' documentation. */
+@Tag("gate")
+@Tag("objects")
 class SelectorsAsTypedTest {
 
     private static final List<String> KEYS = List.of("app", "tier", "example.org/in", "notin", "a.b_c-d");

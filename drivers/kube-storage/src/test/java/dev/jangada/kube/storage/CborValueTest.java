@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.kube.storage.proto.MalformedValueException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Numbers in CBOR as Go's encoding/json prints them. */
+@Tag("gate")
+@Tag("etcd")
 final class CborValueTest {
 
     /** The self-described tag, and a map of one field named n. */

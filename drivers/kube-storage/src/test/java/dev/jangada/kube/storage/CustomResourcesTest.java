@@ -14,9 +14,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Custom resources of a real API server that stores them as CBOR. */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 final class CustomResourcesTest {
 

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What a real API server does to custom resources when it reads them, and what is stored: conversion by strategy None and
  * by a webhook, pruning, defaulting. The differences are those that {@code docs/design/stored-objects.md} lists.
  */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 final class CustomVersionsTest {
 

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damaged values of every form never do worse than a problem, or an object that is marked as partial or is another one. */
+@Tag("gate")
+@Tag("etcd")
 @Tag("long")
 final class DamagedValueTest {
 
@@ -31,7 +33,7 @@ final class DamagedValueTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void manyMutations() throws IOException {
         mutate(43, 1_000_000);
     }

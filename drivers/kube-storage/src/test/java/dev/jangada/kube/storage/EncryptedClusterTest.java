@@ -19,10 +19,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real API server encrypts with each of its providers; what it stored is read with its own configuration. */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 final class EncryptedClusterTest {
 

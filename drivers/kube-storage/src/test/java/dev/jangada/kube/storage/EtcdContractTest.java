@@ -6,8 +6,11 @@ import dev.jangada.lab.source.ObjectSourceContract;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** What an etcd stores is a source like any other. */
+@Tag("gate")
+@Tag("etcd")
 final class EtcdContractTest {
 
     @Nested

@@ -18,9 +18,12 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A source over changes that the test writes down. */
+@Tag("gate")
+@Tag("etcd")
 final class EtcdSourceTest {
 
     @Test

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The directory of a key, as {@link KeyLayout} has it too, out of the bytes. */
+@Tag("gate")
+@Tag("etcd")
 class KeyDirectoriesTest {
 
     private static String of(Optional<String> prefix, String key) {

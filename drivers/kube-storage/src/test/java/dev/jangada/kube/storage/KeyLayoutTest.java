@@ -10,11 +10,14 @@ import dev.jangada.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
+@Tag("etcd")
 final class KeyLayoutTest {
 
     private static final KeyLayout LAYOUT = KeyLayout.under(List.of("/registry"));

@@ -27,12 +27,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What is stored equals what the API server answers for it, field for field, for objects of every kind that it has, in the
  * version that is restored.
  */
+@Tag("release")
+@Tag("etcd")
 @Standalone
 final class StoredAsServedTest {
 

@@ -11,9 +11,12 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which kinds a source has, and what it calls them. */
+@Tag("gate")
+@Tag("etcd")
 final class StoredKindsTest {
 
     private static final String WIDGETS = """

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Archives that are unusual, damaged or large. */
+@Tag("gate")
+@Tag("objects")
 class ArchiveReaderTest {
 
     private static final String NAME = "velero:test";
@@ -185,7 +187,7 @@ class ArchiveReaderTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void anIndexOf300000ObjectsIsSmall() throws IOException {
         Path file = folder.resolve("large.tar.gz");
         Stream<Map.Entry<String, byte[]>> entries = IntStream.range(0, 300_000)

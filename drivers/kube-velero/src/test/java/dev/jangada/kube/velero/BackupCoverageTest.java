@@ -21,12 +21,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An object that is not in a backup is a difference only if Velero would have stored it. */
+@Tag("gate")
+@Tag("objects")
 class BackupCoverageTest {
 
     private static final String RBAC = "rbac.authorization.k8s.io/v1";

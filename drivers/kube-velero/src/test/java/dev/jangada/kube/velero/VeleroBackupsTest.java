@@ -13,10 +13,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Finding a backup and its description. */
+@Tag("gate")
+@Tag("objects")
 class VeleroBackupsTest {
 
     private static final String LOCATION = "velero:copy";

@@ -4,7 +4,10 @@ import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.lab.source.ObjectSourceContract;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
+@Tag("gate")
+@Tag("objects")
 final class VeleroContractTest extends ObjectSourceContract {
 
     @Override

@@ -12,11 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The formats follow the documentation of the services; no test can show how the services render them. */
+@Tag("gate")
+@Tag("status")
 class FormatsTest {
 
     /** RBAC objects can have such names. */

@@ -12,9 +12,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests run as root see few of these happen. */
+@Tag("gate")
+@Tag("storage")
 class LocalFailureTest {
 
     private static final Path FILE = Path.of("/backup/raft/config");

@@ -10,10 +10,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every fourth step fails, before or after a call has done its work. */
+@Tag("gate")
+@Tag("storage")
 class RetryingBackendTest extends BackendContract {
 
     @TempDir

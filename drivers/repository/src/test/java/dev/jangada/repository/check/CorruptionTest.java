@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever happens to a repository's bytes is found. */
+@Tag("gate")
+@Tag("repository")
 @Tag("long")
 class CorruptionTest {
 
@@ -86,7 +88,7 @@ class CorruptionTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void tenThousandChangedBytesAreFound() throws IOException {
         changeBytes(10_000);
     }

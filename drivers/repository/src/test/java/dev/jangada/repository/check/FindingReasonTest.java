@@ -35,10 +35,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a check finds says why in the reader's language, and in words of Jangada's. */
+@Tag("gate")
+@Tag("repository")
 class FindingReasonTest {
 
     private static final Locale BRAZIL = Locale.of("pt", "BR");

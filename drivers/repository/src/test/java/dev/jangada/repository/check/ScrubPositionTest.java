@@ -12,10 +12,13 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
+@Tag("repository")
 class ScrubPositionTest {
     private static final Instant START = Instant.parse("2026-03-01T02:00:00Z");
     private static final Duration PERIOD = Duration.ofDays(30);

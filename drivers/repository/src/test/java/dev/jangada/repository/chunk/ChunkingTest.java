@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A file is cut as its writer says, and read by everybody. */
+@Tag("release")
+@Tag("repository")
 @Tag("lab")
 class ChunkingTest {
 

@@ -11,8 +11,11 @@ import java.nio.file.Path;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("repository")
 class EncryptionKeyTest {
 
     private static final ScryptCost CHEAP = new ScryptCost(1024, 8, 1);

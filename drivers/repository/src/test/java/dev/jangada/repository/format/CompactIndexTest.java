@@ -7,11 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The fast reader of index files agrees with the JSON parser. */
+@Tag("gate")
+@Tag("repository")
 final class CompactIndexTest {
 
     private static final Map<Id, List<PackedBlob>> PACKS = Map.of(

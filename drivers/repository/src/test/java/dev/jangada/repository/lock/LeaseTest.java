@@ -40,6 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The locks of Pods: others remove them once they are stale, and their holders then publish nothing. */
+@Tag("gate")
+@Tag("repository")
 class LeaseTest {
     private static final RepositoryOptions IN_POD =
             Play.options().withIdentity(ProcessIdentity.self().disposable());
@@ -205,6 +207,7 @@ class LeaseTest {
 
     @Test
     @Tag("lab")
+    @Tag("release")
     void resticRespectsALeaseAndIgnoresTheStatusDocument() {
         Restic restic = Restic.on(directory, Play.PASSPHRASE);
         try (Repository pod = openInPod(new LocalBackend(directory))) {

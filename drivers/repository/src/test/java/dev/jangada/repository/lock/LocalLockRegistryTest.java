@@ -19,10 +19,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lock of a real process: as long as it lives nobody removes it, and when it was killed the next run of its installation does. */
+@Tag("gate")
+@Tag("repository")
 class LocalLockRegistryTest {
 
     @TempDir

@@ -26,9 +26,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("repository")
 class PruneFailureTest {
 
     private static final NodeAttributes PLAIN = NodeAttributes.of(0600, Instant.EPOCH);

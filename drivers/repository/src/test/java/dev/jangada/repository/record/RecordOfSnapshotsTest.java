@@ -48,6 +48,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
+@Tag("repository")
 class RecordOfSnapshotsTest {
 
     @TempDir
@@ -490,7 +492,6 @@ class RecordOfSnapshotsTest {
 
     @Test
     @Tag("lab")
-    @Tag("short")
     void resticChecksTheRepositoryAndOnlyItsRemovalOfOurSnapshotsIsALoss() throws IOException {
         Id tagged = on("", this::save);
         Id removed = on("", this::save);

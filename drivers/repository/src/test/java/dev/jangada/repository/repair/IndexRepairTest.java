@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An index that is damaged or gone is made anew; what the packs have is all there again. */
+@Tag("release")
+@Tag("repository")
 @Tag("lab")
 class IndexRepairTest {
 

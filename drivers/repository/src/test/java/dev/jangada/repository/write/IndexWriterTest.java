@@ -20,9 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("repository")
 class IndexWriterTest {
 
     private static final WriteSettings AT_ONCE = new WriteSettings(1 << 20, 8, Duration.ZERO, 1, 1 << 20, 1);

@@ -20,9 +20,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("repository")
 class SnapshotWriterTest {
 
     private static final NodeAttributes PLAIN = NodeAttributes.of(0600, Instant.EPOCH);

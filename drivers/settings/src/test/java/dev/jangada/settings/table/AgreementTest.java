@@ -15,12 +15,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Parser and schema take the same: what an editor calls right is right, for every key, and the other way round. */
+@Tag("gate")
+@Tag("setup")
 class AgreementTest {
 
     private static final Schema SCHEMA =

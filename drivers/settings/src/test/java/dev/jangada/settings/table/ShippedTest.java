@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Schema and documents are those of the table. With JANGADA_WRITE_SETTINGS in the environment they are written again.
  */
+@Tag("gate")
+@Tag("setup")
 class ShippedTest {
 
     private static final Path ROOT = Path.of(System.getProperty("jangada.root"));

@@ -26,12 +26,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retention and copies keep recorded changes restorable. */
+@Tag("gate")
+@Tag("continuous-backup")
 class ChangeExpiryTest {
 
     private static final long MINUTES_PER_DAY = 1440;

@@ -22,12 +22,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 
 /** The change log on a real S3 server, for a user with the policy of {@code docs/en/s3.md}. */
+@Tag("release")
+@Tag("continuous-backup")
 @Standalone
 class FoldOnS3Test {
     @AutoClose

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Folds lose nothing, whatever interrupts them, and damage is never passed over. */
+@Tag("gate")
+@Tag("continuous-backup")
 class FoldTest {
 
     private final Path root;
@@ -267,6 +269,7 @@ class FoldTest {
 
     @Test
     @Tag("lab")
+    @Tag("release")
     void resticChecksForgetsPrunesAndCopiesTheLog() {
         Backup base = recording.backup(1);
         recording.files(3).fold();

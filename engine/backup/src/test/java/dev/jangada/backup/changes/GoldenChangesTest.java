@@ -19,9 +19,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Format version 1 stays readable, and is written byte for byte as in {@code docs/design/changes.md}. Never change the golden files. */
+@Tag("gate")
+@Tag("continuous-backup")
 class GoldenChangesTest {
 
     private static final TimelineHeader HEADER = new TimelineHeader(

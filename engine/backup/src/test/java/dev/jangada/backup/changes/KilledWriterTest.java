@@ -23,8 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process stands still after each write of a flush and a fold. There it meets restic's prune, SIGKILL, and another prune. */
+@Tag("nightly")
+@Tag("continuous-backup")
 @Standalone
-@Tag("full")
 class KilledWriterTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String STOPPED = "stopped after ";

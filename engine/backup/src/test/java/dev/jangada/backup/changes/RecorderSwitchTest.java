@@ -8,10 +8,13 @@ import dev.jangada.repository.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A recorder is off only when the user says so. */
+@Tag("gate")
+@Tag("continuous-backup")
 class RecorderSwitchTest {
 
     private final Path root;

@@ -24,10 +24,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Folds and retention go on after a lost pack, and keep every change that has another copy. */
+@Tag("gate")
+@Tag("continuous-backup")
 class SalvageTest {
 
     private final Recording recording;

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Evidence about backups whose snapshots restic has written anew, under another id. */
+@Tag("release")
+@Tag("status")
 @Tag("lab")
 class ChangedSnapshotTest {
 

@@ -20,8 +20,11 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("status")
 class MonthReportTest {
 
     private static final Instant LATER = Instant.parse("2026-12-24T00:00:00Z");

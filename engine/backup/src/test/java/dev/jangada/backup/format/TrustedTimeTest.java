@@ -12,9 +12,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whose clock is wrong: that of the machine where a backup was made, or this one's. */
+@Tag("gate")
+@Tag("backup")
 class TrustedTimeTest {
 
     private static final Instant NOW = Instant.parse("2026-11-28T12:00:00Z");

@@ -48,11 +48,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nights of backups and retention, with the documents of the backups in memory. */
+@Tag("gate")
+@Tag("retention")
 final class BackupHoldsTest {
 
     private static final Instant FIRST_NIGHT = Instant.parse("2026-03-02T02:00:00Z");

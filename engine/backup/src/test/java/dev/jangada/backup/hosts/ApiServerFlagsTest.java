@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where the keys of encryption at rest are, in what people start API servers with. */
+@Tag("gate")
+@Tag("hosts")
 final class ApiServerFlagsTest {
 
     private static ApiServerFlags of(String text) {

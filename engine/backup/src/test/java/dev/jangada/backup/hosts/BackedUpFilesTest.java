@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was written of a host is read again exactly, by Jangada and by restic. */
+@Tag("release")
+@Tag("hosts")
 @Tag("lab")
 final class BackedUpFilesTest {
 

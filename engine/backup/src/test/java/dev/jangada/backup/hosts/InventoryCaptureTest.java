@@ -18,10 +18,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is taken of a Kubespray inventory, wherever people keep it. */
+@Tag("gate")
+@Tag("hosts")
 final class InventoryCaptureTest {
 
     @TempDir

@@ -7,11 +7,14 @@ import dev.jangada.kube.model.Glob;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules, on changes with exact times. {@code IncidentsTest} of the command line has a real cluster. */
+@Tag("gate")
+@Tag("continuous-backup")
 class IncidentDetectorTest {
 
     private static final String CRD = "apiextensions.k8s.io/customresourcedefinitions/widgets.example.com";

@@ -7,11 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The complete loss of something small is an incident, and ordinary churn is not. */
+@Tag("gate")
+@Tag("continuous-backup")
 class NamespaceLossesTest {
 
     private final List<Incident> reported = new ArrayList<>();

@@ -19,10 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The stored log has the incidents of the live stream, also across restarts, gaps and damage. */
+@Tag("gate")
+@Tag("continuous-backup")
 class StoredIncidentsTest {
 
     private final Path folder;

@@ -23,9 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which backup a moment is read from. */
+@Tag("release")
+@Tag("continuous-backup")
 @Standalone
 final class BaseChoiceTest extends WithRecordedEtcd {
 

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 
 /** A moment is a source like any other, whether its objects are unchanged, changed or new since the backup. */
+@Tag("release")
+@Tag("continuous-backup")
 @Tag("lab")
 final class MomentContractTest extends ObjectSourceContract {
 

@@ -32,9 +32,12 @@ import java.util.function.UnaryOperator;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The objects of a moment, and their history. */
+@Tag("release")
+@Tag("continuous-backup")
 @Standalone
 final class MomentSourceTest extends WithRecordedEtcd {
 

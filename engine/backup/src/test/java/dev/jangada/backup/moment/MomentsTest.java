@@ -23,9 +23,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which moment a time or a revision means. */
+@Tag("release")
+@Tag("continuous-backup")
 @Standalone
 final class MomentsTest extends WithRecordedEtcd {
 

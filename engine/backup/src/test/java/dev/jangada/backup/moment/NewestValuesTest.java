@@ -11,9 +11,12 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("continuous-backup")
 class NewestValuesTest {
 
     private static final Instant BACKUP_END = Instant.parse("2026-12-24T02:00:00Z");

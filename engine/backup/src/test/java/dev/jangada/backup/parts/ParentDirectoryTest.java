@@ -11,8 +11,11 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("backup")
 class ParentDirectoryTest {
     private static final Id BLOB = Id.of(new byte[] {1});
 

@@ -8,9 +8,12 @@ import dev.jangada.etcd.storage.mvcc.RecordEncoder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The times of revisions that are read late, and how wrong they may be. */
+@Tag("gate")
+@Tag("continuous-backup")
 final class LeaseClockTest {
     private static final Instant STOPPED = Instant.parse("2026-12-24T12:00:00Z");
     private static final Instant READ = STOPPED.plusSeconds(240);

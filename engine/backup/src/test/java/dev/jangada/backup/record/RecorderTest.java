@@ -63,6 +63,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The recorder against real etcd servers that fail, compact and are restored. */
+@Tag("release")
+@Tag("continuous-backup")
 @Standalone
 @SuppressWarnings("NullAway.Init")
 final class RecorderTest {
@@ -128,7 +130,7 @@ final class RecorderTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("full")
+    @Tag("nightly")
     void aMemberThatHangsLosesNothing(EtcdVersion version) {
         assertThat(failOver(version, EtcdMember::pause))
                 .as("it is left before its requests time out")
@@ -210,7 +212,7 @@ final class RecorderTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aMemberThatIsOnlyBehindStartsNoTimeline() {
         var _ = start(EtcdVersion.V3_6, 3);
         EtcdMember leader = etcd.leader();
@@ -423,7 +425,7 @@ final class RecorderTest {
 
     /** etcd before 3.4.34 does not send deletions at the compact revision (etcd#18089). */
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aDeletionAtTheCompactRevisionIsNeverSilentlyLost() {
         EtcdGateway gateway = start(EtcdVersion.V3_4, 1);
         long stored = recordOnce();

@@ -19,10 +19,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every backup checks the changes that were recorded since the one before. */
+@Tag("release")
+@Tag("continuous-backup")
 @Standalone
 class ChangeProofTest {
 

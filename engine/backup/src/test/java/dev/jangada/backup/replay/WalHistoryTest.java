@@ -28,10 +28,13 @@ import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The write-ahead log of a real member as the changes since a backup, and the snapshot that they give. */
+@Tag("release")
+@Tag("continuous-backup")
 @Standalone
 class WalHistoryTest {
 

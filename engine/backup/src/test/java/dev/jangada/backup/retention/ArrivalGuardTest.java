@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A source with false dates cannot push backups out of a copy, and a true one does not make it grow. */
+@Tag("gate")
+@Tag("retention")
 class ArrivalGuardTest {
     private static final Instant FIRST = Instant.parse("2041-01-01T04:30:00Z");
     private static final RetentionPolicy CALENDAR =

@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("retention")
 class KeepReasonTest {
     private static final Locale PORTUGUESE = Locale.of("pt", "BR");
 

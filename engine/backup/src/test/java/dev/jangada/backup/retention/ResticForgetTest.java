@@ -31,6 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random backups and policies, judged by this package and by the real restic. */
+@Tag("gate")
+@Tag("repository")
+@Tag("long")
 @Tag("lab")
 class ResticForgetTest {
 
@@ -47,7 +50,7 @@ class ResticForgetTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void keepsWhatResticKeepsInManyCases(@TempDir Path directory) throws IOException {
         compare(directory, 1000, 20, 25);
     }

@@ -15,9 +15,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What Jangada adds to restic's rules. A backup is written as its day of November, then c or i for complete or not, then v if verified, p or q for two parts, m if misdated. */
+@Tag("gate")
+@Tag("retention")
 class RetentionTest {
 
     private static final Instant NOW = Instant.parse("2026-11-28T12:00:00Z");

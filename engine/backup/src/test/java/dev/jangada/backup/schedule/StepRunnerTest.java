@@ -23,8 +23,11 @@ import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("status")
 class StepRunnerTest {
 
     private static final Instant NOW = Instant.parse("2026-11-28T02:30:00Z");

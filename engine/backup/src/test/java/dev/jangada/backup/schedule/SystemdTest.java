@@ -15,10 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With a stand-in for systemctl, which writes down what it is told: this machine's own manager is not to be changed by a test. */
+@Tag("gate")
+@Tag("status")
 class SystemdTest {
 
     private static final UnitFiles UNITS = new UnitFiles("jangada-c", "the service\n", "the timer\n");

@@ -32,10 +32,13 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real clusters, as they look from outside. */
+@Tag("release")
+@Tag("status")
 @Lab
 class ClusterStatusTest {
 

@@ -28,9 +28,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which cause is named for which state of a control plane node. {@code KubeadmStatusTest} does the same on real hosts. */
+@Tag("gate")
+@Tag("status")
 class ControlPlaneFindingsTest {
 
     private String kubelet = "active";

@@ -37,9 +37,12 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("drills")
 class DrillStatusTest {
 
     private static final Instant NOW = Instant.parse("2026-11-28T12:00:00Z");

@@ -15,11 +15,14 @@ import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real etcd members in the states that are easy to misread. The commands that findings recommend are run. */
+@Tag("release")
+@Tag("status")
 @Standalone
 class EtcdCheckTest {
 

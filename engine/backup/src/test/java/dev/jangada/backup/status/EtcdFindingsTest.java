@@ -11,9 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a healthy etcd cannot be made to do. */
+@Tag("gate")
+@Tag("status")
 class EtcdFindingsTest {
 
     private static Endpoint endpoint(int member) {

@@ -23,9 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is reported of hosts, and what is not. */
+@Tag("gate")
+@Tag("status")
 class HostFindingsTest {
 
     private static final Instant NOW = Instant.parse("2026-11-28T12:00:00Z");

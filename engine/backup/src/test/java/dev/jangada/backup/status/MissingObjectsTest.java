@@ -24,10 +24,13 @@ import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What counts as gone since the newest backup. {@code OverviewTest} in the server module has the same with a real API server. */
+@Tag("gate")
+@Tag("status")
 class MissingObjectsTest {
 
     private static final String OWNED =

@@ -7,9 +7,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When recorded changes need attention. */
+@Tag("gate")
+@Tag("continuous-backup")
 final class RecorderFindingsTest {
 
     private static final Instant STORED = Instant.parse("2026-11-28T12:00:00Z");

@@ -2,9 +2,12 @@ package dev.jangada.backup.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("gate")
+@Tag("status")
 class StatusFindingTest {
     @ParameterizedTest
     @EnumSource(names = {"SNAPSHOTS_DAMAGED", "VOLUMES_DAMAGED", "CHANGES_LOG_DAMAGED"})

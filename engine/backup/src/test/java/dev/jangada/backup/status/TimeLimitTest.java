@@ -7,8 +7,11 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("status")
 class TimeLimitTest {
 
     private static final Duration SHORT = Duration.ofMillis(20);

@@ -16,8 +16,11 @@ import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("drills")
 final class EncryptionKeysCheckTest {
 
     private static final String KEY = "0123456789abcdef";

@@ -7,10 +7,13 @@ import dev.jangada.hosts.Distribution;
 import dev.jangada.lab.pki.Authority;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("drills")
 final class DrillFlagsTest {
 
     private final FakeSavedFiles files = new FakeSavedFiles();

@@ -2,9 +2,12 @@ package dev.jangada.drill.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("drills")
 final class NodeProgramsTest {
 
     @ParameterizedTest

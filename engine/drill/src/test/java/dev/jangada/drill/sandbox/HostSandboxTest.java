@@ -46,9 +46,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sandboxes on a node that the real kubeadm installed. */
+@Tag("nightly")
+@Tag("drills")
 @Standalone
 @Tag("root")
-@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // start() and connect() set the fields
 final class HostSandboxTest {

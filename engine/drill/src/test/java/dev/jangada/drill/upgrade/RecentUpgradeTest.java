@@ -38,8 +38,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rehearses the upgrade from 1.33 to 1.34. */
+@Tag("nightly")
+@Tag("drills")
 @Standalone
-@Tag("full")
 final class RecentUpgradeTest {
 
     private static final String CURRENT = "kube-apiserver-1.33";

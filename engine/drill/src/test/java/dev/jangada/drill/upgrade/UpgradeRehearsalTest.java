@@ -28,10 +28,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rehearses the upgrade from 1.24 to 1.25, which removes PodSecurityPolicy and batch/v1beta1. */
+@Tag("release")
+@Tag("drills")
 @Standalone
 final class UpgradeRehearsalTest {
 

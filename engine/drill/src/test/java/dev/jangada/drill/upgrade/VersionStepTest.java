@@ -3,9 +3,12 @@ package dev.jangada.drill.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.problem.Problem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("drills")
 final class VersionStepTest {
 
     @ParameterizedTest

@@ -15,12 +15,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** One change to a correct inventory, and the findings that it must cause. */
+@Tag("gate")
+@Tag("installation")
 class RulesTest {
 
     private static final NetworkSettings NOTHING = new NetworkSettings(List.of(), 0);

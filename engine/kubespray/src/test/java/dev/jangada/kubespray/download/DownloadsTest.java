@@ -37,10 +37,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real Ansible evaluates a small list of downloads for two hosts, which are both this machine. */
+@Tag("release")
+@Tag("installation")
 @Standalone
 class DownloadsTest {
 

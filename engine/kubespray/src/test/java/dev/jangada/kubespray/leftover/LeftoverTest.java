@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script runs here, with the directories of the system in a folder. */
+@Tag("release")
+@Tag("installation")
 @Tag("lab")
 class LeftoverTest {
 

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real {@code ansible-inventory} reads what is written: all groups, and all variables with their types. */
+@Tag("release")
+@Tag("installation")
 @Tag("lab")
 class SameForAnsibleTest {
 

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A fake Python records how it was started, and prints what the test wants. */
+@Tag("release")
+@Tag("installation")
 @Tag("lab")
 class PlaybookRunnerTest {
 

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real Ansible runs tasks like those of Kubespray on this machine. */
+@Tag("release")
+@Tag("installation")
 @Tag("lab")
 class RealPlaybookTest {
 

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real {@code ssh} prints its effective options, without connecting. */
+@Tag("release")
+@Tag("installation")
 @Tag("lab")
 class SshHomeTest {
 

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of Ansible when Jangada is killed: its standard input ends. */
+@Tag("release")
+@Tag("installation")
 @Tag("lab")
 class SuperviseTest {
 

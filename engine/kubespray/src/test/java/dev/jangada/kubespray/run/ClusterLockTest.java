@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script that holds a host runs here, with its lock in a folder. */
+@Tag("release")
+@Tag("installation")
 @Tag("lab")
 class ClusterLockTest {
 

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script runs here, with {@code /etc} in a folder. */
+@Tag("release")
+@Tag("installation")
 @Tag("lab")
 class InstalledHostTest {
 

@@ -21,12 +21,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An inventory with three hosts for control plane and etcd, and three workers. */
+@Tag("gate")
+@Tag("installation")
 class RunPlannerTest {
 
     private static final Path INVENTORY =

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A repository with an empty {@code requirements.txt}: what is installed with a real one is part of the tests on hosts. */
+@Tag("release")
+@Tag("installation")
 @Tag("lab")
 class ToolchainFolderTest {
 

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real Ansible reads an inventory that has changed since Jangada read it. */
+@Tag("release")
+@Tag("installation")
 @Tag("lab")
 class InventoryComparisonTest {
 

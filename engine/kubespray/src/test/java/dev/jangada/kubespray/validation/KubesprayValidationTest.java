@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.kubespray.playbook.Playbook;
 import dev.jangada.kubespray.release.KubesprayReleases;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The expectations come from {@code ansible-playbook --list-tasks} with the real releases. */
+@Tag("gate")
+@Tag("installation")
 class KubesprayValidationTest {
 
     @ParameterizedTest

@@ -11,10 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which etcd is meant, and what is said before anything is sent to it. No server is contacted. */
+@Tag("gate")
+@Tag("repository")
 class EtcdFinderTest {
 
     @TempDir

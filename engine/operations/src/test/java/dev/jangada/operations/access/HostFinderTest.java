@@ -13,10 +13,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which hosts are meant. No host is contacted. */
+@Tag("gate")
+@Tag("repository")
 class HostFinderTest {
 
     private static final String INVENTORY = "[kube_control_plane]\nnode1 ansible_host=10.0.0.1\n[kube_node]\nnode2\n";

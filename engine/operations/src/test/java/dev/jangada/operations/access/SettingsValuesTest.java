@@ -9,12 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code jangada.yaml} accepts can be used: a mistake is reported with its line, and not when a backup begins. */
+@Tag("gate")
+@Tag("repository")
 class SettingsValuesTest {
 
     @TempDir

@@ -24,10 +24,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rules that hold for every way to create or verify a backup: by hand, on a schedule, and before a change of the cluster. */
+@Tag("gate")
+@Tag("backup")
 class BackupRulesTest {
 
     @TempDir

@@ -9,10 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The schema needs a regular expression for the patterns, so their syntax is written twice. */
+@Tag("gate")
+@Tag("backup")
 class ExcludePathsSettingTest {
     private static final List<String> PIECES = List.of("", "a", "*", "**/", "/", ".", "!", "?");
 

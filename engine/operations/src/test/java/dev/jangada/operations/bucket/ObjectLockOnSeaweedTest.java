@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same on a server that differs in many details, and has lifecycle rules. */
-@Tag("full")
+@Tag("nightly")
+@Tag("storage")
 class ObjectLockOnSeaweedTest extends ObjectLockTest {
 
     @Override

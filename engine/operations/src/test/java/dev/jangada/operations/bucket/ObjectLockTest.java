@@ -34,6 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Object locks and old versions on a real server. */
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 class ObjectLockTest extends OnServer implements VersionsContract {
 

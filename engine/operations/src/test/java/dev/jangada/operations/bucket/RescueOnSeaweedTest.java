@@ -4,7 +4,8 @@ import dev.jangada.lab.S3Gateway;
 import org.junit.jupiter.api.Tag;
 
 /** The same on a server that differs in many details. */
-@Tag("full")
+@Tag("nightly")
+@Tag("storage")
 class RescueOnSeaweedTest extends RescueTest {
 
     @Override

@@ -42,6 +42,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A repository comes back from the old versions in its bucket. */
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 class RescueTest extends OnServer {
 

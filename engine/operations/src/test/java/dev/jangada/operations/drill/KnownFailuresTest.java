@@ -25,10 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup that is damaged or has failed its drill is neither restored as "latest" nor recommended. */
+@Tag("gate")
+@Tag("drills")
 class KnownFailuresTest {
 
     private static final SourceName LATEST = SourceName.StoredBackup.LATEST;

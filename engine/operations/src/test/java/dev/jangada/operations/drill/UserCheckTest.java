@@ -11,6 +11,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release")
+@Tag("drills")
 @Tag("lab")
 class UserCheckTest {
 

@@ -33,9 +33,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("drills")
 class VolumeCheckTest {
 
     private static final Instant TIME = Instant.parse("2026-01-05T04:30:00Z");

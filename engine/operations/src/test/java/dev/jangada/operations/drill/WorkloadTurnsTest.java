@@ -20,10 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which workloads drills take, and what their results mean. */
+@Tag("gate")
+@Tag("drills")
 class WorkloadTurnsTest {
 
     private static final Instant START = Instant.parse("2026-01-05T04:30:00Z");

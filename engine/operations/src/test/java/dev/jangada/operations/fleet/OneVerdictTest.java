@@ -60,6 +60,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The status, the fleet, the notifications and the ping say the same. The real publisher writes all documents. */
+@Tag("gate")
+@Tag("status")
 @Timeout(300)
 class OneVerdictTest {
     private static final String NAME = StoredNights.CLUSTER;
@@ -624,6 +626,7 @@ class OneVerdictTest {
 
     @Test
     @Tag("lab")
+    @Tag("release")
     void aRunNotifiesOfNodesAndPingsOnceAfterItsVolumes() throws IOException {
         try (ControlPlane live = ControlPlane.start()) {
             Files.copy(live.kubeconfig(), folder.resolve("kubeconfig"));

@@ -9,9 +9,12 @@ import dev.jangada.operations.fleet.document.StatusDocument;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A run rewrites the status documents of a released version without losing a field. */
+@Tag("gate")
+@Tag("upgrade")
 class ReleasedDocumentsTest {
 
     private static final Path RELEASED =

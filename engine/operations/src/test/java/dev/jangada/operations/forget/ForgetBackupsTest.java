@@ -32,9 +32,12 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("retention")
 class ForgetBackupsTest {
     private static final RetentionPolicy KEEP_ONE = RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1);
 

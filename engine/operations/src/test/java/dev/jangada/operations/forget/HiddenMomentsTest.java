@@ -30,12 +30,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Without the repository's index, the change log looks empty, although a repair brings all of its moments back. */
+@Tag("gate")
+@Tag("retention")
 class HiddenMomentsTest {
     private static final RetentionPolicy POLICY =
             RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1).keepChanges(ResticDuration.parse("7d"));

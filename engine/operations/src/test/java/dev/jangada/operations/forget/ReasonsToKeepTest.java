@@ -43,10 +43,13 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Removal by policy and removal by ID know the same reasons. */
+@Tag("gate")
+@Tag("retention")
 class ReasonsToKeepTest {
     private static final RetentionPolicy KEEP_ONE = RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1);
     private static final String ALLOWED = "allowed";

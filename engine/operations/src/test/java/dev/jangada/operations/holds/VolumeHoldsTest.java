@@ -49,10 +49,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nights of volume backups with {@code keepLast: 1} in a real repository. */
+@Tag("gate")
+@Tag("retention")
 final class VolumeHoldsTest {
 
     private static final Map<String, Integer> DATA = Map.of("one", 4000, "two", 4000, "three", 4000);

@@ -15,9 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The generated kubeadm configuration. {@code NewHostsTest} installs hosts with it. */
+@Tag("gate")
+@Tag("lost-hosts")
 final class KubeadmConfigurationTest {
     /** Edited by hand after the installation, and upgraded. */
     private static final String API_SERVER = """

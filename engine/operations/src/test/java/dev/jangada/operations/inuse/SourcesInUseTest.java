@@ -26,9 +26,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("retention")
 class SourcesInUseTest {
 
     private static final Operation RESTORE = new Operation(SourceUse.Type.RESTORE, "1");

@@ -19,10 +19,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which backups a copy gets, and how they are found there. */
+@Tag("gate")
+@Tag("repository")
 class CopyBackupsTest {
     private final StoredNights first;
     private final StoredNights second;

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A copy must be other storage than its source and the other copies, whatever their addresses are. */
+@Tag("gate")
+@Tag("repository")
 class CopyIdentityTest {
     private static final String NAS = "copies: [{name: nas, url: nas, retention: {keepLast: 1}}]";
     private static final String TWO = """

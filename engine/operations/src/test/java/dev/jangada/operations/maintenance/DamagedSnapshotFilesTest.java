@@ -30,10 +30,13 @@ import java.util.Locale;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A snapshot whose file is damaged still counts on a machine without a cache, because the record has its content. */
+@Tag("gate")
+@Tag("repository")
 class DamagedSnapshotFilesTest {
     private final StoredNights stored;
 

@@ -15,10 +15,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With many snapshots, readers take them from the record, and do not notice a damaged file. */
+@Tag("gate")
+@Tag("repository")
 class HiddenDamageTest {
 
     @Test

@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Key commands with copies that inherit the passphrase, and that fail. */
+@Tag("gate")
+@Tag("repository")
 class ManageKeysTest {
     private static final String COPIES = "copies: [{name: disk, url: disk}, {name: nas, url: nas}]";
 

@@ -20,12 +20,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What refers to volume backups keeps working when they get a key of their own, also beside a copy with the other layout. */
+@Tag("gate")
+@Tag("repository")
 class MigrateRepositoryTest {
 
     private final Path root;

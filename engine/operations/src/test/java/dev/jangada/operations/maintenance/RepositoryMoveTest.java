@@ -38,12 +38,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A machine notices what stays behind when its repository changes, and nothing else. */
+@Tag("gate")
+@Tag("repository")
 class RepositoryMoveTest {
     private static final RepositoryOptions OPTIONS = RepositoryOptions.defaults()
             .withNewKeyCost(new ScryptCost(2, 1, 1))

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which notifications real scheduled runs send: one for each cause, and one that says how it has ended. */
+@Tag("gate")
+@Tag("retention")
 @Timeout(600)
 @Tag("long")
 class AlarmsTest {

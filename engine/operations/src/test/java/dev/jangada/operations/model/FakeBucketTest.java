@@ -6,8 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** The stand-in does what real servers do. */
+@Tag("gate")
+@Tag("retention")
 class FakeBucketTest implements VersionsContract {
 
     private final FakeTime time = new FakeTime();

@@ -8,10 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code put-faults-back} takes too long for every change, so this only checks that it could still apply its patches. */
+@Tag("gate")
+@Tag("retention")
 class FaultPatchesTest {
 
     private static final Path ROOT = Path.of(System.getProperty("jangada.root"));

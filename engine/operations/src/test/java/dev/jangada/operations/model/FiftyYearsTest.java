@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The episodes of {@link ModelTest} in random order, for years. */
+@Tag("nightly")
+@Tag("retention")
 @Tag("long")
-@Tag("full")
 class FiftyYearsTest extends SimulatedLives {
 
     private static final int YEARS = 50;

@@ -40,6 +40,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What a run costs after many hourly ones, counted as a bucket would. The runs are real, and what the earlier ones have left is generated.
  * Cluster, storage and time are the stand-ins of {@link ModelTest}.
  */
+@Tag("gate")
+@Tag("retention")
 @Tag("long")
 class HourlyRunsTest {
 
@@ -96,7 +98,7 @@ class HourlyRunsTest {
 
     @ParameterizedTest
     @MethodSource("setups")
-    @Tag("full")
+    @Tag("nightly")
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aQuietRunAfterThirteenMonthsNeedsAtMostAThousandRequests(Setup tested) {
         age(tested, THIRTEEN_MONTHS_HOURS, HOURS_SINCE_PRUNE);

@@ -37,6 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The simulation of {@link ModelTest} in a bucket with object lock. See docs/design/model-test.md. */
+@Tag("gate")
+@Tag("retention")
 @Tag("long")
 class LockModelTest {
 
@@ -119,7 +121,7 @@ class LockModelTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void alsoForYears() throws IOException {
         long seed = 2 * SimulatedLives.newSeed();

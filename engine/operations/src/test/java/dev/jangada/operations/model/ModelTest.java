@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Checks the guarantees after each step of simulated lives. See docs/design/model-test.md. */
+@Tag("gate")
+@Tag("retention")
 @Tag("long")
 class ModelTest extends SimulatedLives {
     /** Two lives share the episodes, so that each is played once. */
@@ -84,7 +86,7 @@ class ModelTest extends SimulatedLives {
     }
 
     @Test
-    @Tag("full")
+    @Tag("release")
     void theGuaranteesHoldInEachStoryOfACopy() {
         liveWithCopy(
                 newSeed(),
@@ -108,7 +110,7 @@ class ModelTest extends SimulatedLives {
 
     /** The episodes of the first repository, with a copy. {@code -Djangada.model.episodes=REGEX} selects some. */
     @Test
-    @Tag("full")
+    @Tag("release")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void theGuaranteesHoldInACopyInEachEpisode() {
         List<Episode> episodes = Episode.all().stream()
@@ -126,7 +128,7 @@ class ModelTest extends SimulatedLives {
 
     /** {@code -Djangada.model.episodes=REGEX} selects some, which gives the shortest history of a failure. */
     @Test
-    @Tag("full")
+    @Tag("release")
     void theGuaranteesHoldInEachEpisodeAlone() {
         List<Episode> episodes = Episode.all().stream()
                 .filter(episode -> episode.name().matches(System.getProperty("jangada.model.episodes", ".*")))

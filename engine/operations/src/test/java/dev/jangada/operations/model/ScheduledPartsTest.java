@@ -36,6 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The volumes and the copies of scheduled runs, for a few nights on the fakes of the model test. */
+@Tag("gate")
+@Tag("retention")
 @Tag("long")
 class ScheduledPartsTest {
     private static final int LARGE_BYTES = 200_000;

@@ -27,10 +27,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A setup says once that object locks cannot be undone, and before the user confirms. */
+@Tag("gate")
+@Tag("retention")
 class SetupLockTest {
     private static final String CONSEQUENCE = "lock-consequence";
     private static final String CONFIRMATION = "confirmation";

@@ -22,8 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
  * What a scheduled run costs after three years, against its second month: with volumes, recorded changes, a copy, and object lock in both
  * repositories. The operations are real; cluster, storage and time are the stand-ins of {@link ModelTest}.
  */
+@Tag("nightly")
+@Tag("retention")
 @Tag("long")
-@Tag("full")
 class ThreeYearsTest {
     /** Whole weeks, and long enough to contain a renewal of all locks. */
     private static final int MEASURED_NIGHTS = 28;

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Timeout;
  * The seventh guarantee, systematically. A night runs once to find the stored files that it reads. It then runs again from the same state for
  * each of them, while every read of that file fails.
  */
+@Tag("gate")
+@Tag("retention")
 @Tag("long")
 class UnreadableFilesTest extends SimulatedLives {
 
@@ -47,7 +49,7 @@ class UnreadableFilesTest extends SimulatedLives {
 
     /** {@code -Djangada.model.episodes=REGEX} selects settings and directories, such as {@code POD offsite/volumes/.*}. */
     @Test
-    @Tag("full")
+    @Tag("nightly")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void theNextBackupSurvivesEachFile() {
         check(

@@ -41,6 +41,8 @@ import org.junit.jupiter.api.Timeout;
  * The sixth guarantee, systematically. Each command that deletes runs once with true answers, which tells what it asks the storage and what it
  * keeps. It then runs again from the same state for each question and each way in which the answer can be wrong.
  */
+@Tag("gate")
+@Tag("retention")
 @Tag("long")
 class WrongAnswersTest extends SimulatedLives {
 
@@ -95,7 +97,7 @@ class WrongAnswersTest extends SimulatedLives {
 
     /** {@code -Djangada.model.episodes=REGEX} selects settings and commands, such as {@code USUAL.*prune}. */
     @Test
-    @Tag("full")
+    @Tag("nightly")
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void noWrongAnswerLosesAnything() {
         check(newSeed(), List.of(Setting.values()), 2, Integer.getInteger("jangada.model.sample", Integer.MAX_VALUE));

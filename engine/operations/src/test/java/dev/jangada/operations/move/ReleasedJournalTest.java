@@ -13,9 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The journal of a move of release 1.2.0 has what going back needs. {@code make-move} of the module {@code cli} made it. */
+@Tag("gate")
+@Tag("upgrade")
 final class ReleasedJournalTest {
 
     private static final Path RELEASED = Parts.root().resolve("app/cli/src/test/released/v7");

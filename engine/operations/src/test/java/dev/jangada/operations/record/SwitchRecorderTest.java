@@ -20,10 +20,13 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What switches continuous backup on and off. */
+@Tag("gate")
+@Tag("continuous-backup")
 class SwitchRecorderTest {
 
     private static final String NAME = "production";

@@ -12,8 +12,11 @@ import dev.jangada.repair.diagnosis.Observation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("recovery")
 final class ProposalTest {
     @Test
     void aHealthyEtcdIsNoSuccessWhileASymptomIsUnexamined() {

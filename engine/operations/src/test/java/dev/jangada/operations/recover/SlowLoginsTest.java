@@ -25,10 +25,13 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code recover} does if logins only time out, as they do on an overloaded workstation. */
+@Tag("gate")
+@Tag("recovery")
 class SlowLoginsTest {
 
     private final FakeUser user = new FakeUser();

@@ -12,10 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The copy of a data directory that a recovery begins with. */
+@Tag("gate")
+@Tag("recovery")
 class SnapshotSourcesTest {
     @TempDir
     private Path folder;

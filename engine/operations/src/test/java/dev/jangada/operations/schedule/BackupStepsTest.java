@@ -7,8 +7,11 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.prune.PruneResult;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("status")
 class BackupStepsTest {
 
     private static Done pruned(int removed, long freed, int retained) {

@@ -19,9 +19,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("status")
 class FullDiskTest {
     private static Done create(SharedRepository repository, Supplier<Done> work) {
         return new FullDisk(repository, Locale.ENGLISH).run(new Work(Step.CREATE, Due.ALWAYS, work));

@@ -42,10 +42,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Unattended work on REST servers. */
+@Tag("release")
+@Tag("storage")
 @Standalone
 class RestServersTest {
 

@@ -28,10 +28,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is not up yet, asked for real at a port where nothing listens. */
+@Tag("gate")
+@Tag("status")
 class StepRetriesTest {
 
     private static final Duration MOMENT = Duration.ofMillis(1);

@@ -7,8 +7,11 @@ import dev.jangada.kube.model.Json;
 import dev.jangada.operations.setup.ClusterNodes.Node;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("setup")
 class ClusterNodesTest {
 
     private static JsonNode node(String name, String label, String address) throws IOException {

@@ -48,10 +48,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Settings on their way from one machine into a backup, and from there to an empty machine. No cluster or host is contacted. */
+@Tag("gate")
+@Tag("setup")
 final class SettingsRestoreTest {
 
     private static final String KUBECONFIG = """

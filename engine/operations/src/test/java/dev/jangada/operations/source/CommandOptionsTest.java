@@ -3,10 +3,13 @@ package dev.jangada.operations.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.kube.model.Selection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
+@Tag("objects")
 class CommandOptionsTest {
 
     private final CommandOptions options = new CommandOptions(new CommandHints() {

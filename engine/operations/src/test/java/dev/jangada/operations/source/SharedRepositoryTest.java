@@ -11,10 +11,13 @@ import java.util.ArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A lost repository can take a minute to be given up: not one minute for each who waits for it. */
+@Tag("gate")
+@Tag("objects")
 @Timeout(30)
 class SharedRepositoryTest {
 

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sources are the same when commands open and wrap them. */
+@Tag("release")
+@Tag("objects")
 @Tag("lab")
 final class SourceContractTest {
 

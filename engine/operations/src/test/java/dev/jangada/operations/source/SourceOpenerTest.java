@@ -35,10 +35,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sources, opened as a server does it: without a command line and a terminal. */
+@Tag("gate")
+@Tag("objects")
 class SourceOpenerTest {
 
     private static final String PASSPHRASE = "correct horse";

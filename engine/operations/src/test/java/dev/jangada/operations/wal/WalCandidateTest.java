@@ -12,9 +12,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which log is used if no member is healthy. */
+@Tag("gate")
+@Tag("continuous-backup")
 class WalCandidateTest {
 
     private final List<Problem> warnings = new ArrayList<>();

@@ -7,11 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which differences stop a recovery. {@code NewHostsTest} has those of a real installation, with certificates. */
+@Tag("gate")
+@Tag("recovery")
 final class InstallationComparisonTest {
     private static final String VERSION = "v1.34.3";
 

@@ -9,9 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.recovery.step.MemberListRewrite;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whose data gets a new member list when the addresses of the members have changed. */
+@Tag("gate")
+@Tag("recovery")
 class CompleteDataTest {
 
     private static Optional<String> source(FakeHostState... hosts) {

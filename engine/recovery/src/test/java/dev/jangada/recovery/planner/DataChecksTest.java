@@ -40,11 +40,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which data a plan trusts, and which it refuses to give up. */
+@Tag("gate")
+@Tag("recovery")
 class DataChecksTest {
 
     /** The empty cluster may have run for so long that its revision is the higher one. */

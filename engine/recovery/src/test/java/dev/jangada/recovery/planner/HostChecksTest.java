@@ -20,9 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What on the hosts would make the steps of a recovery fail. */
+@Tag("gate")
+@Tag("recovery")
 class HostChecksTest {
 
     private static final String MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";

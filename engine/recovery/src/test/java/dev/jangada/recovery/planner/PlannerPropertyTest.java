@@ -29,6 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans for random disasters, judged by what the hosts really hold, which the planner sees only in part. */
+@Tag("gate")
+@Tag("recovery")
 @Tag("long")
 class PlannerPropertyTest {
 

@@ -41,11 +41,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cases and steps of plans. */
+@Tag("gate")
+@Tag("recovery")
 class PlannerTest {
 
     private static final ChosenSource BACKUP = new ChosenSource(

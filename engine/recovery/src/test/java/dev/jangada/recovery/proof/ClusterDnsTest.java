@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The DNS check against a real CoreDNS on loopback. */
+@Tag("release")
+@Tag("recovery")
 @Tag("lab")
 @Timeout(120)
 class ClusterDnsTest {

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The checks against a real API server. The test writes statuses and events in the place of kubelets, and no kubelet can be asked.
  * {@code VolumeRecoveryTest} has a real one.
  */
+@Tag("release")
+@Tag("recovery")
 @Standalone
 final class WorkloadChecksTest {
 

@@ -41,12 +41,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What steps leave on hosts when others go on, or when a disk is full. */
+@Tag("gate")
+@Tag("recovery")
 class InterruptedStepsTest {
 
     private static final String DATABASE = "/var/lib/etcd/member/snap/db";

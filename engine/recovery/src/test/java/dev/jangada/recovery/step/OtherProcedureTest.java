@@ -34,10 +34,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The runner executes a procedure that has nothing to do with etcd. The test is here because {@link FakeHost} is. */
+@Tag("gate")
+@Tag("recovery")
 class OtherProcedureTest {
 
     private static final List<String> HOSTS = List.of("a", "b");

@@ -26,12 +26,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clusters with the same host names share the state folder of a workstation. */
+@Tag("gate")
+@Tag("recovery")
 class PlanOwnershipTest {
 
     private static final Optional<String> UNNAMED = Optional.empty();

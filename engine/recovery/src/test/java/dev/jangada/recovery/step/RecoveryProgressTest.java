@@ -15,9 +15,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What another workstation does is read from the journals of the hosts, as functions.sh of package hosts.procedure writes them. */
+@Tag("gate")
+@Tag("recovery")
 class RecoveryProgressTest {
 
     private static final List<String> HOSTS = List.of("node1", "node2");

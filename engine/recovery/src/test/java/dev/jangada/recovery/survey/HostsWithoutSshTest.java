@@ -13,11 +13,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is found on hosts that are folders of this machine. */
+@Tag("gate")
+@Tag("recovery")
 @Timeout(60)
 class HostsWithoutSshTest {
 

@@ -22,9 +22,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The diagnosis and the plan for hosts that have lost an address. */
+@Tag("gate")
+@Tag("repair")
 class AddressRepairTest {
 
     private static final String CERTIFICATE = "/etc/kubernetes/pki/apiserver.crt";

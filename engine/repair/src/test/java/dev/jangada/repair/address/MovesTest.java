@@ -12,12 +12,15 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How addresses are replaced in text, in the files of a host and in ConfigMaps. */
+@Tag("gate")
+@Tag("repair")
 class MovesTest {
 
     private static final Authorities NO_AUTHORITIES = Authorities.of(Map.of());

@@ -10,10 +10,13 @@ import dev.jangada.repair.diagnosis.FakeCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
+@Tag("certificates")
 class ExpiredCertificatesTest {
 
     private static final Instant YESTERDAY = FakeCluster.NOW.minus(Duration.ofDays(1));

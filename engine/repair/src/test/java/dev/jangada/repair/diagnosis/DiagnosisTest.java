@@ -3,9 +3,12 @@ package dev.jangada.repair.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What holds for all detectors together. */
+@Tag("gate")
+@Tag("repair")
 class DiagnosisTest {
     @Test
     void aHealthyClusterHasNoCauseAndNeedsNoProbeOrBackup() {

@@ -7,8 +7,11 @@ import dev.jangada.problem.Message;
 import dev.jangada.repair.diagnosis.Cause;
 import dev.jangada.repair.diagnosis.FakeCluster;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("repair")
 class FullDiskRepairTest {
 
     private static final String NO_SPACE = "failed to create WAL: no space left on device";

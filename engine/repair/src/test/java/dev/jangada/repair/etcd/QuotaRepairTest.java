@@ -9,8 +9,11 @@ import dev.jangada.repair.diagnosis.Cause;
 import dev.jangada.repair.diagnosis.FakeCluster;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("repair")
 class QuotaRepairTest {
 
     private final FakeCluster cluster = FakeCluster.kubeadm(3);

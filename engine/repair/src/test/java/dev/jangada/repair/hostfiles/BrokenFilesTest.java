@@ -28,9 +28,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which files are blamed for a failure, when the backup must not be used, and what the repair plans. */
+@Tag("gate")
+@Tag("repair")
 class BrokenFilesTest {
     private static final String API = "kube-apiserver";
     private static final String API_MANIFEST = MANIFESTS + "kube-apiserver.yaml";

@@ -28,11 +28,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which cause all detectors together name for the failures that have no repair package of their own. */
+@Tag("gate")
+@Tag("repair")
 class OutageTest {
     private final FakeCluster cluster = FakeCluster.kubeadm(3);
     private final Map<String, MemberReport> directories = new HashMap<>();

@@ -29,10 +29,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs, resumes and aborts plans whose steps change files, with the real scripts. */
+@Tag("gate")
+@Tag("repair")
 class RepairProcedureTest {
 
     private static final List<String> A = List.of("a");

@@ -16,9 +16,12 @@ import dev.jangada.repair.procedure.RepairStep;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a dead backend is a cause, and what its repair plans. */
+@Tag("gate")
+@Tag("repair")
 class DeadBackendsTest {
     private static final Extension WEBHOOK =
             new Extension("mutatingwebhookconfigurations", "policy", "a.example.com", "policy/webhook", "Fail", 10);

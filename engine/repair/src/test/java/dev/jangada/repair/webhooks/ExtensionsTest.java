@@ -41,12 +41,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which dead backends block a real API server, and how they are suspended and put back. */
+@Tag("release")
+@Tag("repair")
 @Standalone
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -23,11 +23,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which volumes belong together, and the order in which they are copied. */
+@Tag("gate")
+@Tag("volumes")
 final class CopyOrderTest {
 
     /** @param name ends with "!" if its Pods may not be paused */

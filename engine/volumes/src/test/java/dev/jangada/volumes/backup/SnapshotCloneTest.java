@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.model.yaml.KubeYaml;
 import java.math.BigDecimal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("volumes")
 class SnapshotCloneTest {
     /** Source: ceph-csi, docs/design/proposals/cephfs-snapshot-shallow-ro-vol.md. */
     @ParameterizedTest

@@ -14,11 +14,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** All combinations of the facts of one volume, and of two volumes in a Pod. */
+@Tag("gate")
+@Tag("volumes")
 class VerdictTest {
     private static final DatabaseFile SERVER = new DatabaseFile(DatabaseKind.POSTGRESQL, "pg/PG_VERSION");
     private static final DatabaseFile EMBEDDED = new DatabaseFile(DatabaseKind.SQLITE, "app.db-wal");

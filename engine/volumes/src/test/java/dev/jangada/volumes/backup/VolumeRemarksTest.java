@@ -15,10 +15,13 @@ import dev.jangada.volumes.store.VolumeSummary;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("volumes")
 class VolumeRemarksTest {
 
     private static final PathSample LONG = PathSample.NONE.plus("a/long/path");

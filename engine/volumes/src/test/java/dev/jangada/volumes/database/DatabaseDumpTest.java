@@ -17,12 +17,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** K8up's annotations, as users write them and as Jangada suggests them. */
+@Tag("gate")
+@Tag("databases")
 class DatabaseDumpTest {
 
     @ParameterizedTest

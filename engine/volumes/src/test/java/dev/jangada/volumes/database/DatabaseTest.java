@@ -17,12 +17,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What holds for every product. */
+@Tag("gate")
+@Tag("databases")
 class DatabaseTest {
     /** The titles are stored. The paths are from the products' default layouts, and only the first one shows the product. */
     @ParameterizedTest

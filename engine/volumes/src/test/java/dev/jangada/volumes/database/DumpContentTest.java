@@ -12,10 +12,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("databases")
 class DumpContentTest {
     private static DumpContent ended(String hex, String errors) {
         var content = new DumpContent("shop/db-0", AnnotationMessage::reason);

@@ -8,11 +8,14 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code DatabasesTest} loads archives of the real mongodump. These are built from their description, so that each part can be damaged. */
+@Tag("gate")
+@Tag("databases")
 class MongoArchiveTest {
 
     private static final String START = "m\u00e2\u0099\u0081" + document("header");

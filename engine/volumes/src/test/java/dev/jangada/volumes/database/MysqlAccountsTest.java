@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code DatabasesTest} loads such a dump into a real server. */
+@Tag("gate")
+@Tag("databases")
 class MysqlAccountsTest {
 
     private static final String TABLE = """

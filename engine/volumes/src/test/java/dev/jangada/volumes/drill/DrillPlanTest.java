@@ -13,9 +13,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which containers a drill runs. */
+@Tag("gate")
+@Tag("drills")
 class DrillPlanTest {
 
     private static final String SPEC = """

@@ -20,10 +20,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("drills")
 class StatementsTest {
 
     private static final LocalizedMessage ANY_TEXT = LocalizedMessage.of(WorkloadMessage.NO_KNOWN_DATABASE);

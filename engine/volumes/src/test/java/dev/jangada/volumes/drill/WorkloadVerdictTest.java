@@ -9,9 +9,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every combination of what a drill can know about a workload. */
+@Tag("gate")
+@Tag("drills")
 class WorkloadVerdictTest {
 
     private static final List<WorkloadVerdict> ALL = Stream.of(Reach.values())

@@ -12,12 +12,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Velero's annotations, as users write them. */
+@Tag("gate")
+@Tag("volumes")
 class AnnotationsTest {
 
     private static final String PRE = Hook.PRE_PREFIX + "command";

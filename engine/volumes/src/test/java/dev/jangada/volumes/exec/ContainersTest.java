@@ -63,9 +63,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dumps and hooks in real containers. Hooks append to {@code /tmp/log}. */
+@Tag("nightly")
+@Tag("volumes")
 @Tag("lab")
 @Tag("root")
-@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
 class ContainersTest {

@@ -11,8 +11,11 @@ import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("volumes")
 class MarkedOutputTest {
     @Test
     void releasesALineBeforeMoreOutputArrives() throws IOException {

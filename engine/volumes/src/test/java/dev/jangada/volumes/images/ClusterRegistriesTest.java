@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.source.FakeSource;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("images")
 class ClusterRegistriesTest {
 
     private static final String OBJECTS = """

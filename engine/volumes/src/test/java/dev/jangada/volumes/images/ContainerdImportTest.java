@@ -23,9 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code images.sh} with real releases of containerd, in namespaces of their own. A script that runs ctr stands in for k0s. */
+@Tag("nightly")
+@Tag("images")
 @Standalone
 @Tag("root")
-@Tag("full")
 @Timeout(300)
 class ContainerdImportTest {
 

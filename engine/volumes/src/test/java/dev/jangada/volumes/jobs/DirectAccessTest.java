@@ -22,9 +22,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("volume-jobs")
 final class DirectAccessTest {
     @Test
     void aCaptureWhoseDataIsNotInThisRepositoryFails(@TempDir Path folder) {

@@ -22,10 +22,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs that cannot start, with a real API server and Job controller. {@code JobsOnHostTest} has those that run. */
+@Tag("release")
+@Tag("volume-jobs")
 @Standalone
 final class NodeJobsTest {
     @Test

@@ -36,8 +36,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("volumes")
 class VolumeExpiryTest {
 
     private static final Instant DAY_ZERO = Instant.parse("2026-03-02T04:30:00Z");

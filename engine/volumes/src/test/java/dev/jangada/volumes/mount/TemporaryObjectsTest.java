@@ -32,11 +32,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Helper Pods and their removal, against a real API server with its admission plugins. */
+@Tag("release")
+@Tag("volumes")
 @Standalone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TemporaryObjectsTest {

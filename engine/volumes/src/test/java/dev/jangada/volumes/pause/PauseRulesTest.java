@@ -12,10 +12,13 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("databases")
 class PauseRulesTest {
 
     private static final PauseRules RULES = new PauseRules(Optional.of(Duration.ofSeconds(5)), false);

@@ -31,10 +31,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Plans against a real API server. Each test has a namespace of its own. */
+@Tag("release")
+@Tag("volumes")
 @Standalone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class VolumePlannerTest {

@@ -13,9 +13,12 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("volume-restore")
 final class UnfitCopiesTest {
 
     /** Reads {@code POD:PRODUCT:MINUTE:FLAGS@GROUP}. */

@@ -63,6 +63,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes into directories behind a real sshd. What a test mounts is in that server's own mount namespace. */
+@Tag("release")
+@Tag("volume-restore")
 @Tag("lab")
 @Tag("root")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

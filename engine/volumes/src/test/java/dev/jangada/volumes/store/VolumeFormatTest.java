@@ -19,11 +19,14 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The golden repository of {@code docs/design/volume-format.md} stays readable, and the writer still produces its records. */
+@Tag("gate")
+@Tag("volumes")
 class VolumeFormatTest {
 
     private static final Path GOLDEN = Path.of(System.getProperty("jangada.root"), "engine/volumes/src/test/golden");

@@ -11,9 +11,12 @@ import dev.jangada.repository.lock.Locks;
 import dev.jangada.repository.messages.RepositoryMessage;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
+@Tag("volumes")
 final class VolumeWritersTest {
     @Test
     void volumesShareOneLockAndALostOneFailsOnlyThoseThatAreBeingWritten(@TempDir Path folder) {

@@ -10,8 +10,11 @@ import dev.jangada.volumes.worker.WorkerProtocol.Reply;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("volume-jobs")
 class WorkerProtocolTest {
 
     /** The image of a Job can be of another release, which knows only these fields. */

@@ -40,6 +40,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A worker in this process, with this machine as its node and a real S3 server. {@code JobsOnHostTest} runs it in a Job. */
+@Tag("release")
+@Tag("volume-jobs")
 @Tag("lab")
 @Tag("root")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

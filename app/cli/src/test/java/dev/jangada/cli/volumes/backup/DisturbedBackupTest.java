@@ -33,9 +33,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Volume backups on a real node that are killed, or whose volumes change under them. They have only the roles of the manual. */
+@Tag("nightly")
+@Tag("volumes")
 @Standalone
 @Tag("root")
-@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(1200)
 @SuppressWarnings("NullAway.Init") // start() and JUnit set the fields

@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the plan of a restore says about stored volume data. */
+@Tag("nightly")
+@Tag("volume-restore")
 @Standalone
-@Tag("full")
 class RestoreNotesTest {
     private static final String NAMESPACE = """
         {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop"}}""";

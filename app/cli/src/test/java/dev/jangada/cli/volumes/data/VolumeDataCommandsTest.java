@@ -44,6 +44,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that read and maintain stored volume data, with no cluster. */
+@Tag("gate")
+@Tag("volume-restore")
 @Tag("long")
 class VolumeDataCommandsTest {
 

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.kube.cluster.restore.Action;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Of a large plan a page shows the beginning, and the right numbers. */
+@Tag("gate")
+@Tag("web-ui")
 class PlanContentsTest {
 
     @Test

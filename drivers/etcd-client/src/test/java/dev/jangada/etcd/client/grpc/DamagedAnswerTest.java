@@ -34,10 +34,13 @@ import org.apache.hc.core5.http2.impl.io.FrameOutputBuffer;
 import org.apache.hc.core5.util.ByteArrayBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Whatever a server says, a call ends with an answer or an {@link IOException}. */
+@Tag("gate")
+@Tag("etcd")
 class DamagedAnswerTest {
 
     private static final byte[] MESSAGE = "the answer".getBytes(StandardCharsets.UTF_8);

@@ -6,10 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who holds a file; that a running etcd does is tested where one runs. */
+@Tag("gate")
+@Tag("etcd")
 class FileLockProbeTest {
 
     /** Source: {@code errno.h}; ENOLCK, ENOSYS and EOPNOTSUPP, which file systems without such locks answer. */

@@ -13,10 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Branches that name one page millions of times cost no memory: a page is in one place only. */
+@Tag("gate")
+@Tag("etcd")
 class WideTreeTest {
 
     private static final int PAGE = BoltWriter.PAGE_SIZE;

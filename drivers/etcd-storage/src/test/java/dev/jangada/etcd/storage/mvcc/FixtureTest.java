@@ -10,11 +10,14 @@ import dev.jangada.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Files that real etcd has made. The numbers are what etcd's own tools and the live server's HashKV said of them. */
+@Tag("gate")
+@Tag("etcd")
 class FixtureTest {
 
     @ParameterizedTest

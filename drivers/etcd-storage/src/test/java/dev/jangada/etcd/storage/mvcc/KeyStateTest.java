@@ -14,12 +14,15 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The keys of a state against a sorted map of the same changes. */
+@Tag("gate")
+@Tag("etcd")
 final class KeyStateTest {
 
     private static final Comparator<byte[]> BYTES = Arrays::compareUnsigned;

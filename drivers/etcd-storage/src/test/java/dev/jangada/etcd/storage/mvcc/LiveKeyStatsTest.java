@@ -7,10 +7,13 @@ import dev.jangada.etcd.storage.bolt.BoltWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Live keys, counted by how they begin: whatever does not fit is counted too, and told as what it is. */
+@Tag("gate")
+@Tag("etcd")
 class LiveKeyStatsTest {
 
     private static final int KEYS = 30_000;

@@ -33,10 +33,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data directories made of files that real etcd has made. */
+@Tag("gate")
+@Tag("etcd")
 class EtcdRestoreTest {
 
     private static final NewCluster ONE = NewCluster.parse("n1=http://127.0.0.1:2380", NewCluster.DEFAULT_TOKEN);

@@ -10,11 +10,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Names, URLs and numbers of a new cluster, and the small files that hold them. */
+@Tag("gate")
+@Tag("etcd")
 class NewClusterTest {
 
     private static final String THREE = "m1=http://127.0.0.1:43180,m2=https://10.0.0.2:2380,m3=http://h3:2380";

@@ -13,10 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Buckets that nobody knows, and what becomes of them. */
+@Tag("gate")
+@Tag("etcd")
 class RestoredBucketsTest {
 
     @TempDir

@@ -12,10 +12,13 @@ import dev.jangada.problem.Problem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where files are while they are written, where they will be, and how they are called. */
+@Tag("gate")
+@Tag("etcd")
 class StagedDirectoriesTest {
 
     private static final NewCluster ONE = NewCluster.parse("n1=http://127.0.0.1:2380", NewCluster.DEFAULT_TOKEN);

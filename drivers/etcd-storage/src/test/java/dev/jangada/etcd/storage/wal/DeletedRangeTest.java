@@ -13,10 +13,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log that deletes all keys of a database at once, with little heap. */
+@Tag("gate")
+@Tag("etcd")
 class DeletedRangeTest {
 
     private static final int KEYS = 400_000;

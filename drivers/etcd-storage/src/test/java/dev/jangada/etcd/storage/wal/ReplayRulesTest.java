@@ -19,10 +19,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rules of a replay that the random requests to real servers meet too seldom. */
+@Tag("gate")
+@Tag("etcd")
 class ReplayRulesTest {
 
     private static final int PUT = 4;

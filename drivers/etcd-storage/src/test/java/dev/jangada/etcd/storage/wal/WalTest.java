@@ -14,10 +14,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log of a real member, whole and damaged. */
+@Tag("gate")
+@Tag("etcd")
 class WalTest {
 
     private static final String NAME = WalWriter.FIRST_FILE;

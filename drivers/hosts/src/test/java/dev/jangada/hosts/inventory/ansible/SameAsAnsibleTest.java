@@ -23,6 +23,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real {@code ansible-inventory} makes the same of every inventory in {@code src/test/inventories}. */
+@Tag("release")
+@Tag("hosts")
 @Tag("lab")
 class SameAsAnsibleTest {
 

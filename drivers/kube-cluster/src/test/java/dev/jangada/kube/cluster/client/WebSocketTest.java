@@ -13,11 +13,14 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Frames that an API server does not send, but a proxy may. The examples are from RFC 6455, 1.3 and 5.7. */
+@Tag("gate")
+@Tag("objects")
 class WebSocketTest {
 
     private final ByteArrayOutputStream sent = new ByteArrayOutputStream();

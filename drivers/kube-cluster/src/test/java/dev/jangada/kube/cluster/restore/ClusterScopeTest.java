@@ -7,9 +7,12 @@ import dev.jangada.kube.model.Glob;
 import dev.jangada.lab.source.FakeSource;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What of the objects that are in no namespace comes along with a namespace. */
+@Tag("release")
+@Tag("restore")
 class ClusterScopeTest extends SharedTarget {
 
     private static ObjectNode storageClass(String name) {

@@ -7,9 +7,12 @@ import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.model.SanitizeOptions;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.lab.source.FakeSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a plan takes for a difference. */
+@Tag("release")
+@Tag("restore")
 class ComparisonTest extends SharedTarget {
 
     private static final SanitizeOptions PORTABLE =

@@ -17,10 +17,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Custom resources and their definitions. */
+@Tag("release")
+@Tag("restore")
 @Standalone
 class CustomResourceTest extends OwnTarget {
 

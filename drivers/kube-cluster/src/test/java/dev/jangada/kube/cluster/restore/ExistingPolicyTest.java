@@ -13,9 +13,12 @@ import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Objects that are in the target already. */
+@Tag("release")
+@Tag("restore")
 class ExistingPolicyTest extends SharedTarget {
 
     @Test

@@ -25,12 +25,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A target that loses answers, sheds load, goes away and comes back; a journal that cannot be written. */
+@Tag("release")
+@Tag("restore")
 @Standalone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(300)

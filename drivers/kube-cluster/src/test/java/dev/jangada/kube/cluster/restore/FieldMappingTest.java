@@ -14,12 +14,15 @@ import dev.jangada.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code --map} replaces, and what only looks alike. */
+@Tag("gate")
+@Tag("restore")
 class FieldMappingTest {
     private static final String INGRESS = """
             apiVersion: networking.k8s.io/v1

@@ -6,10 +6,13 @@ import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.lab.source.FakeSource;
 import java.nio.file.Path;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A plan says who gains rights. */
+@Tag("gate")
+@Tag("restore")
 class GrantDetectorTest {
 
     private static final String BINDING = "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding,"

@@ -48,6 +48,8 @@ import org.junit.jupiter.api.io.TempDir;
  * A restore that is killed at some write, and then either goes on or is taken back. After each kill one of the two
  * happens; what stays of a restore that was taken back is what was there before, so one target does for all kills.
  */
+@Tag("release")
+@Tag("restore")
 @Standalone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(900)
@@ -129,7 +131,7 @@ class KilledRestoreTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void manyMore() {
         kills(20);
     }

@@ -13,9 +13,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Namespaces, what the system makes in them, and nodes. */
+@Tag("release")
+@Tag("restore")
 class NamespaceTest extends SharedTarget {
 
     @Test

@@ -17,9 +17,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What can stand in the way of writes: webhooks, rights, quotas, ports. */
+@Tag("release")
+@Tag("restore")
 @Standalone
 class ObstacleTest extends OwnTarget {
 

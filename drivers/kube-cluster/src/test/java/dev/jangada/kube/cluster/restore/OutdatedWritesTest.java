@@ -13,9 +13,12 @@ import dev.jangada.lab.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a resume needs a new confirmation. The test writes the marks and the journal of the restores itself, and no files. */
+@Tag("release")
+@Tag("restore")
 class OutdatedWritesTest extends SharedTarget {
 
     private static final String PVC = "/api/v1/namespaces/outdated/persistentvolumeclaims/data";

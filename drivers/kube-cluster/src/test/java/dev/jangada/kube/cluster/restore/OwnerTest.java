@@ -14,9 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whose objects are. */
+@Tag("release")
+@Tag("restore")
 class OwnerTest extends SharedTarget {
 
     private static final String GROUP = "owners.example.com";

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plans in files: what is written is what is read, and what is damaged is not taken for a plan. */
+@Tag("release")
+@Tag("restore")
 @Tag("lab")
 @Timeout(60)
 class PlanFileTest {

@@ -12,9 +12,12 @@ import dev.jangada.kube.model.Selection;
 import dev.jangada.lab.source.FakeSource;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a restore deletes because the source does not have it. */
+@Tag("release")
+@Tag("restore")
 class PruneTest extends SharedTarget {
 
     private static List<String> deleted(Plan plan) {

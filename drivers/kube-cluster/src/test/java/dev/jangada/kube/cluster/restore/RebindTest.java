@@ -7,9 +7,12 @@ import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.plan.RebindPlanner;
 import dev.jangada.lab.Standalone;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster that was restored by other means: its volumes wait for claims of another time. */
+@Tag("release")
+@Tag("volume-restore")
 @Standalone
 class RebindTest extends VolumeTarget {
 

@@ -12,10 +12,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What changes in a plan when a user takes entries out. */
+@Tag("gate")
+@Tag("restore")
 class ReducedPlanTest {
     private static final ObjectKey PVC = new ObjectKey(RestoredKinds.PVC, "shop", "data");
 

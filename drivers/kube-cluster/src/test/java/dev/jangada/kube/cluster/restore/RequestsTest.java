@@ -11,9 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How many requests a restore sends, and which of them wait for others: what makes it fast on every machine. */
+@Tag("release")
+@Tag("restore")
 class RequestsTest extends SharedTarget {
 
     private static final int EACH = 60;

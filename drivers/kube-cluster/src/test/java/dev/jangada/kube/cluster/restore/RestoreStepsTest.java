@@ -18,10 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The progress of a restore is read from its files alone, while another process writes them. */
+@Tag("gate")
+@Tag("restore")
 class RestoreStepsTest {
 
     private static final ResourceKind MAP = kind("", "ConfigMap");

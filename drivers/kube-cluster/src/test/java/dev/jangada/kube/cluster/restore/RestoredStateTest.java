@@ -23,11 +23,14 @@ import dev.jangada.lab.source.FakeSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Objects come back in the state that they had, also where their manifests do not say all of it. The controllers are real. */
+@Tag("release")
+@Tag("restore")
 class RestoredStateTest extends SharedTarget {
 
     private static final String TEMPLATE = """

@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The restores of a user: in the order of time, and told in short. */
+@Tag("gate")
+@Tag("restore")
 @Timeout(60)
 class RestoresTest {
 

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole cluster, straight into an empty one. The usual run has the same with a kill in between: {@link KilledRestoreTest}. */
-@Tag("full")
+@Tag("nightly")
+@Tag("restore")
 @Standalone
 @Timeout(600)
 class RoundTripTest {

@@ -14,12 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Objects whose managers come back too, by a request of its own, after which they no longer say that Jangada made them. */
+@Tag("release")
+@Tag("restore")
 class SecondRequestTest extends SharedTarget {
 
     private static FakeSource source(String namespace) {

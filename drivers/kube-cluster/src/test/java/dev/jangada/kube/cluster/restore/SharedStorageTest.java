@@ -11,6 +11,7 @@ import dev.jangada.lab.source.FakeSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What else reaches the files that {@code volumes restore} would overwrite. */
+@Tag("gate")
+@Tag("restore")
 class SharedStorageTest {
     private static final String MEDIA = "hostPath: {path: /srv/shop/}";
     private static final String SHARE = "nfs: {server: NFS.test, path: /export/shop}";

@@ -34,6 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Plans a restore for each kind of storage, reclaim policy and accident, with and without volume backups. The plan is judged by what has
  * really happened to the data, which the table of provisioners tells.
  */
+@Tag("gate")
+@Tag("volume-restore")
 @Tag("long")
 class StorageMatrixTest {
     private static final ObjectKey PVC = new ObjectKey(RestoredKinds.PVC, "shop", "data");

@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Codes in plans, journals and JSON output are those of the first release, whatever the constants are called today. */
+@Tag("gate")
+@Tag("restore")
 class StoredCodesTest {
 
     private static final List<String> FIRST_MESSAGES = List.of("""

@@ -10,9 +10,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is taken back: what this restore has done, and nothing else. */
+@Tag("release")
+@Tag("restore")
 class UndoTest extends SharedTarget {
 
     private static final FakeSource NOTHING = new FakeSource("dump:nothing");

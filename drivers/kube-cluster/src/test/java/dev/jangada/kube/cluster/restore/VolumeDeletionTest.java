@@ -21,9 +21,12 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of volumes when something is deleted: no data goes with it. */
+@Tag("release")
+@Tag("volume-restore")
 @Standalone
 class VolumeDeletionTest extends VolumeTarget {
 

@@ -40,6 +40,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Restores that give PVCs new volumes with their data. */
+@Tag("release")
+@Tag("volume-restore")
 @Standalone
 final class VolumeFillTest extends VolumeDataTarget {
 
@@ -179,7 +181,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aPvcThatGotAnotherVolumeSinceThePlanIsReported() {
         FakeSource source = backup("taken", "fast", "data");
         post(Made.namespace("taken"));
@@ -195,7 +197,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aQuotaNeedsNoRoomForTemporaryPvcs() {
         FakeSource source = backup("quota", "disk", "data-db-0", "data-db-1").add(statefulSet("quota", 2, "data"));
         post(Made.namespace("quota"));
@@ -209,7 +211,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void anAvailableVolumeIsUsedOnlyIfItIsEmpty() {
         FakeSource source = backup("static", "kubernetes", "data-db-0").add(statefulSet("static", 1, "data"));
         post(Made.yaml("""
@@ -229,7 +231,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aDirectoryThatWasSetUpByHandIsFilledOnlyIfItIsEmpty() {
         FakeSource source = backup("manual", "", "empty", "used");
         for (String name : List.of("empty", "used")) {
@@ -261,7 +263,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void podsWaitIfTheVolumeIsFullUntilTheRestoreIsResumed() {
         FakeSource source = backup("full", "fast", "data-db-0").add(statefulSet("full", 1, "data"));
         Plan plan = plan(source, "full");
@@ -308,7 +310,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void anAbsentProvisionerIsNamedAndAnUndoLeavesNothing() {
         FakeSource source = backup("absent", "absent", "data-db-0").add(statefulSet("absent", 1, "data"));
         post(Made.namespace("absent"));
@@ -399,7 +401,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aDirectoryThatTheProvisionerReturnsKeepsItsNewerFiles() {
         try (var nfs = FakeProvisioner.start(cluster, StorageKind.Provisioner.NFS_SUBDIR.id)) {
             FakeSource source = backup("again", "fast");
@@ -414,7 +416,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aNewVolumeThatIsTheParentOfAnotherIsNotFilled() {
         try (var _ = FakeProvisioner.start(cluster, StorageKind.Provisioner.NFS_SUBDIR.id)) {
             FakeSource source = backup("parent", "fast");
@@ -430,7 +432,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void workloadsWaitForAProvisionerThatNeedsTheRealPvcUntilTheRestoreIsResumed() {
         FakeSource source = backup("late", "fast").add(statefulSet("late", 1, "data"));
         addDeleted(source, "late", "data-db-0", StorageKind.LOCAL_PATH_PATTERN);
@@ -447,7 +449,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     @Timeout(900)
     void aRestoreForTheRealPvcContinuesAfterAKillAtEveryWrite() {
         try (var paths = FakeProvisioner.start(cluster, StorageKind.Provisioner.LOCAL_PATH.id)) {
@@ -478,7 +480,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aRestoredVolumeThatCannotBeMountedNamesTheWayToANewOne() {
         FakeSource source = backup("unmountable", "fast", "data");
         source.add(Made.volume("pv-unmountable-data", "Retain", DRIVER, "unmountable", "data"));
@@ -506,7 +508,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     @Timeout(600)
     void aRestoreContinuesAfterAKillAtEveryWrite() {
         assertThat(steps(step -> killRestoreAt("killed-" + step, step))).isGreaterThan(10);
@@ -528,7 +530,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aResumedFillOfAHostPathWithoutAffinityStaysOnItsNode() {
         post(Made.yaml("""
                 {apiVersion: v1, kind: PersistentVolume, metadata: {name: resumed}, spec: {storageClassName: resumed,
@@ -558,7 +560,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aNewVolumeThatHasFilesIsNeitherOverwrittenNorDeleted() {
         FakeSource source = backup("shared", "fast", "data");
         post(Made.namespace("shared"));
@@ -578,7 +580,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void noWrongAnswerLetsAPvcGoBeforeItsVolumeWithFilesIsRetained() {
         post(Made.yaml(
                 "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: by-name}, provisioner: %s, parameters: {pathPattern: '${.PVC.name}'}}",

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Restores into existing PVCs, and their undo. */
+@Tag("release")
+@Tag("volume-restore")
 @Standalone
 final class VolumeOverwriteTest extends VolumeDataTarget {
 
@@ -131,7 +133,7 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void theHelperPodOfABackupDoesNotStopAnOverwrite() {
         String volume = application("reader");
         files.whileWriting = () -> post(Made.yaml("""
@@ -144,7 +146,7 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void workloadsStartAgainIfTheWriteIsRefusedBeforeAnyChange() {
         String volume = application("small");
         Plan plan = planOverwrite("small");
@@ -163,7 +165,7 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void somePathsDoNotCompleteAnotherRestore() {
         application("paths");
         Plan some = planOverwrite("paths", "file");
@@ -179,7 +181,7 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     void aHostPathWithoutAffinityIsWrittenOnlyOnTheNodeOfItsPod() {
         post(Made.namespace("anywhere"));
         post(Made.yaml("""
@@ -240,7 +242,7 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     @Timeout(600)
     void anOverwriteIsResumedOrUndoneAfterAKillAtEveryWrite() {
         assertThat(steps(step -> killOverwriteAt("cut-" + step, step))).isGreaterThan(5);
@@ -530,7 +532,7 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly")
     @Timeout(1200)
     void aSetIsResumedOrUndoneAfterAKillAtEveryWrite() {
         List<String> volumes = replicatedApplication("cut-set");

@@ -30,6 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** New volumes for lost storage and for rebuilt clusters. A scheduling gate and an Event stand in for a mount that fails. */
+@Tag("release")
+@Tag("volume-restore")
 @Standalone
 final class VolumeReplaceTest extends VolumeDataTarget {
 
@@ -442,7 +444,6 @@ final class VolumeReplaceTest extends VolumeDataTarget {
 
     /** Between the kill and the resume, a controller creates the PVC again if it is missing. */
     @Test
-    @Tag("full")
     @Timeout(1800)
     void aReplacementSurvivesAKillAfterEachWrite() {
         assertThat(steps(step -> {

@@ -21,9 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Volumes and claims that come back: which claim gets which volume, and what is left alone. */
+@Tag("release")
+@Tag("volume-restore")
 @Standalone
 class VolumeRestoreTest extends VolumeTarget {
 

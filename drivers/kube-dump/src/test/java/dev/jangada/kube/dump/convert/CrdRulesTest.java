@@ -4,12 +4,15 @@ import static dev.jangada.kube.dump.convert.Golden.becomes;
 import static dev.jangada.kube.dump.convert.Golden.stays;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Sources: kubernetes.io "Deprecated API Migration Guide", 1.22; apiextensions/v1beta1/defaults.go, v1/conversion.go;
  * pkg/apiserver/schema/validation.go (structural schemas).
  */
+@Tag("gate")
+@Tag("objects")
 class CrdRulesTest {
 
     private static final String NAMES = "group: 'example.org', names: {kind: 'Boat', plural: 'boats'}, ";

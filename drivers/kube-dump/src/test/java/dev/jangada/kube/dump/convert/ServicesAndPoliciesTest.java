@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.kube.model.KubeObject;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Source: kubernetes.io "Deprecated API Migration Guide"; further ones at each test. */
+@Tag("gate")
+@Tag("objects")
 class ServicesAndPoliciesTest {
 
     private static String at(String apiVersion, String kind, String rest) {

@@ -4,9 +4,12 @@ import static dev.jangada.kube.dump.convert.Golden.becomes;
 import static dev.jangada.kube.dump.convert.Golden.stays;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sources: kubernetes.io "Deprecated API Migration Guide", 1.16; pkg/apis/{extensions,apps}/v1beta1/defaults.go. */
+@Tag("gate")
+@Tag("objects")
 class WorkloadRulesTest {
 
     private static final String TEMPLATE = "template: {metadata: {labels: {app: 'web'}}, spec: {containers: []}}";

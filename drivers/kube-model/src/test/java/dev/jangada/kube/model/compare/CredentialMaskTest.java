@@ -7,6 +7,7 @@ import dev.jangada.kube.model.KubeObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No credential is shown, wherever it stands and however it is written. */
+@Tag("gate")
+@Tag("objects")
 class CredentialMaskTest {
 
     private static final int LONG = 1 << 18;

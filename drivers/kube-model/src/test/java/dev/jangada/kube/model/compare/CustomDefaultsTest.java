@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.sample.MemorySource;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("objects")
 class CustomDefaultsTest {
 
     private static final KubeObject DEFINITION = object("""

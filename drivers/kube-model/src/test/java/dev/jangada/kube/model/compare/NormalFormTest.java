@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.kube.model.KubeObject;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is the same to a cluster, however it is written, and what is not. */
+@Tag("gate")
+@Tag("objects")
 class NormalFormTest {
 
     @ParameterizedTest

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Source of the forms: k8s.io/apimachinery/pkg/api/resource, quantity.go. */
+@Tag("gate")
+@Tag("objects")
 class QuantityTest {
 
     @Test

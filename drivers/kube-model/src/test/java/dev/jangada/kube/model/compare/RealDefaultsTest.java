@@ -11,10 +11,13 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a person writes, and what a real Kubernetes 1.36 makes of it, have one normal form. */
+@Tag("gate")
+@Tag("objects")
 class RealDefaultsTest {
 
     private static final Map<ObjectKey, KubeObject> SERVED =

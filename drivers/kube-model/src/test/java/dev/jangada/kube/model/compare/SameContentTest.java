@@ -22,12 +22,15 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Objects with the same content on both sides are only counted. The result must be that of looking at every object, which a comparison does if
  * no object has the same bytes on both sides: here because the second side has a space more in each.
  */
+@Tag("gate")
+@Tag("objects")
 class SameContentTest {
 
     private static final String OWNED = "metadata: {name: %s, namespace: shop, ownerReferences:"

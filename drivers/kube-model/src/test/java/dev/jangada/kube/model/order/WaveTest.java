@@ -8,8 +8,11 @@ import dev.jangada.kube.model.ResourceKind;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("objects")
 class WaveTest {
 
     /** Built-in kinds that nobody restores, or that nothing waits for. */

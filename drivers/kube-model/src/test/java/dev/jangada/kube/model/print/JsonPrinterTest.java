@@ -7,9 +7,12 @@ import dev.jangada.kube.model.KubeObject;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** JSON in the layout of kubectl, which is that of Go's {@code json.MarshalIndent} with four spaces. */
+@Tag("gate")
+@Tag("objects")
 class JsonPrinterTest {
 
     @Test

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The states of pods that {@code printPod} in Kubernetes' pkg/printers/internalversion/printers.go tells apart. */
+@Tag("gate")
+@Tag("objects")
 class PodCellsTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");

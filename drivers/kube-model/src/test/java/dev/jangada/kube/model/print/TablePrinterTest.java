@@ -11,11 +11,14 @@ import java.io.StringWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Cells as pkg/printers/internalversion/printers.go of Kubernetes 1.36 makes them, of states that clusters seldom have. */
+@Tag("gate")
+@Tag("objects")
 class TablePrinterTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");

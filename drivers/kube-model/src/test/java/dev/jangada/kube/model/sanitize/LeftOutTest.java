@@ -17,11 +17,14 @@ import dev.jangada.kube.model.sanitize.Sanitizer.Reason;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which objects do not travel, because they come back by themselves. */
+@Tag("gate")
+@Tag("objects")
 class LeftOutTest {
 
     private static final SanitizeOptions WITH_SYSTEM =

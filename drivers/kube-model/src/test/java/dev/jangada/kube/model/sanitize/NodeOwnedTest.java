@@ -3,8 +3,11 @@ package dev.jangada.kube.model.sanitize;
 import static dev.jangada.kube.model.sanitize.SanitizedYaml.expect;
 
 import dev.jangada.kube.model.SanitizeOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("objects")
 class NodeOwnedTest {
 
     private static final SanitizeOptions OWNED = new SanitizeOptions(SanitizeOptions.Level.GUIDE, false, false, true);

@@ -18,9 +18,12 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** SanitizedYaml everything that a real Kubernetes 1.36 served. */
+@Tag("gate")
+@Tag("objects")
 class RealClusterTest {
 
     private static final List<KubeObject> SERVED = RealObjects.served();

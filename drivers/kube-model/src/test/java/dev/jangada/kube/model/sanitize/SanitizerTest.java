@@ -13,12 +13,15 @@ import dev.jangada.kube.model.SanitizeOptions;
 import dev.jangada.kube.model.sanitize.Sanitizer.Kept;
 import dev.jangada.kube.model.sanitize.Sanitizer.LeftOut;
 import dev.jangada.kube.model.sanitize.Sanitizer.Reason;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an object loses on its journey, and what it keeps. */
+@Tag("gate")
+@Tag("objects")
 class SanitizerTest {
 
     private static final SanitizeOptions PORTABLE =

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.SanitizeOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What Velero leaves in a cluster. */
+@Tag("gate")
+@Tag("objects")
 class VeleroObjectsTest {
 
     private static Sanitizer.Outcome sanitize(String apiVersion, String kind, String spec) {

@@ -18,11 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Objects of which something is of another type than it should be, as in a file that somebody edited. */
+@Tag("gate")
+@Tag("objects")
 class DamagedObjectsTest {
 
     private static final KindCatalog KINDS = new KindCatalog(

@@ -13,11 +13,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Helm takes the namespace of an upgrade, and what it has to delete, from its record of the release. */
+@Tag("gate")
+@Tag("objects")
 class HelmRecordTest {
 
     private static final String UNCHANGED = """

@@ -15,11 +15,14 @@ import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the operations do is what github.com/evanphx/json-patch 5.9.11, which Velero uses, does with the same document. */
+@Tag("gate")
+@Tag("objects")
 class JsonPatchTest {
 
     private static final String DOCUMENT = "{\"a\":{\"b\":1,\"n\":null,\"l\":[1,2,3]},\"e\":\"\",\"c~d\":1,\"e/f\":2}";

@@ -10,10 +10,13 @@ import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.problem.Problem;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("objects")
 class NamespaceMappingTest {
 
     private static final NamespaceMapping MAPPING = NamespaceMapping.parse(List.of("shop=store", "a=b", "b=a"));

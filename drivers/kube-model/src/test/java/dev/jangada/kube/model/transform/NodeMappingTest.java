@@ -7,10 +7,13 @@ import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.problem.Problem;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("objects")
 class NodeMappingTest {
 
     private static final NodeMapping MAPPING =

@@ -15,6 +15,7 @@ import dev.jangada.problem.SavedForm;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After the examples of Velero's page "Restore Resource Modifiers" and the tests in its internal/resourcemodifiers. */
+@Tag("gate")
+@Tag("objects")
 class ResourceModifiersTest {
 
     private static final KindCatalog KINDS = new KindCatalog("test", BuiltinKinds.all());

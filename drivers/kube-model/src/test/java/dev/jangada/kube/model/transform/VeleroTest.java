@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * d30d389b of May 2026) made of them when it was run with them. What is meant to differ stands in
  * {@code docs/design/transform.md} and is not among them.
  */
+@Tag("gate")
+@Tag("objects")
 class VeleroTest {
 
     private static final KindCatalog KINDS = new KindCatalog("test", BuiltinKinds.all());

@@ -14,12 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Source of the format: k3s, pkg/cluster/encrypt.go. All values were encrypted with Node.js. */
+@Tag("gate")
+@Tag("etcd")
 final class BootstrapDataTest {
 
     private static final String WITHOUT_TIMES =

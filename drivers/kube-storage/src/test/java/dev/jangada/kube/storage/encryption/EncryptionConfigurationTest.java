@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The vectors were made by the transformers of k8s.io/apiserver 0.36.1. */
+@Tag("gate")
+@Tag("etcd")
 final class EncryptionConfigurationTest {
 
     private static final String SECRET = "c2VjcmV0IHRoYXQgbXVzdCBub3QgYmUgc2hvd24=";

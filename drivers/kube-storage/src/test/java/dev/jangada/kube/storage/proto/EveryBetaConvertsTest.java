@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.Test;
  *
  * <p>Source: {@code emulatedStorageVersion} in apiserver/pkg/server/storage/resource_encoding_config.go.
  */
+@Tag("gate")
+@Tag("etcd")
 final class EveryBetaConvertsTest {
 
     /** They are asked, and not stored. */

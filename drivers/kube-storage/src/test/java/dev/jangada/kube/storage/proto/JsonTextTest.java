@@ -7,10 +7,13 @@ import dev.jangada.kube.model.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
+@Tag("etcd")
 final class JsonTextTest {
 
     private static final String SAMPLE =

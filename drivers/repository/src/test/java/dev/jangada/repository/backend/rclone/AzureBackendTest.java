@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Azurite behind rclone. */
+@Tag("nightly")
+@Tag("storage")
 @Standalone
-@Tag("full")
 class AzureBackendTest extends BackendContract {
 
     private static final AtomicInteger NAMES = new AtomicInteger();

@@ -40,10 +40,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract starts one rclone for all its tests; {@link AzureBackendTest} starts one for each. */
+@Tag("release")
+@Tag("storage")
 @Standalone
 class RcloneBackendTest extends BackendContract {
 

@@ -20,12 +20,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.core.exception.SdkClientException;
 
 /** Where credentials come from. Every address that may be asked for them is a stand-in on this machine. */
+@Tag("gate")
+@Tag("storage")
 class AwsProfilesTest {
 
     private static final String FILE = "[default]\naws_access_key_id = AKIAEXAMPLE\naws_secret_access_key = abc\n";

@@ -8,11 +8,14 @@ import java.net.URI;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 
+@Tag("gate")
+@Tag("storage")
 final class BucketProxyTest {
 
     private static final URI SERVER = URI.create("https://s3.corp.test");

@@ -39,6 +39,8 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 class S3BackendTest extends BackendContract {
 

@@ -55,6 +55,8 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
  * A real server that lets a user do only what a policy allows: the one that docs/en/s3.md shows, and one without any
  * right to delete. The user is the anonymous one, whom the server's policies bind as any other.
  */
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 class S3PermissionsTest {
 

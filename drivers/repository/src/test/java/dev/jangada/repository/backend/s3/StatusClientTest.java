@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A real server accepts the client's signature, and whatever is not the plain case is left to the SDK. */
+@Tag("release")
+@Tag("storage")
 @Tag("lab")
 class StatusClientTest {
     private static final Handle FILE = Handle.of(FileKind.STATUS, "cluster.json");

@@ -14,10 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server without OpenSSH's extensions. */
+@Tag("release")
+@Tag("storage")
 @Standalone
 class PlainSftpBackendTest extends BackendContract {
 

@@ -28,11 +28,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a restore keeps of each object, small as it is, says the same as if it kept all. */
+@Tag("gate")
+@Tag("restore")
 @Timeout(120)
 class KeptInMemoryTest {
 

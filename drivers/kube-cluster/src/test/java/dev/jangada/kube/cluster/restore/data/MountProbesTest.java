@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.model.Json;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
+@Tag("volume-restore")
 class MountProbesTest {
 
     /** The reasons and messages are those of pkg/kubelet and pkg/controller/volume/attachdetach. */

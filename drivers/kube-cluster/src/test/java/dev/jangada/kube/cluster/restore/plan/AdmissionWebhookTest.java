@@ -7,8 +7,11 @@ import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.ResourceKind;
 import java.io.IOException;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
+@Tag("restore")
 class AdmissionWebhookTest {
 
     /**
