@@ -278,7 +278,7 @@ final class JobsOnHostTest {
         assertThat(backup.stderr() + backup.stdout()).contains("Node node2 cannot pull the image localhost/missing:1");
         lab.deleteNamespace("image");
         CommandResult restore = user.run("restore", "--from=backup:latest", "-n", "image", "--yes");
-        assertThat(restore.exit()).isEqualTo(1);
+        assertThat(restore.exit()).isEqualTo(5);
         assertThat(restore.stderr()).contains("cannot pull the image");
         assertThat(lab.cluster().api().answers("/api/v1/namespaces/image")).isFalse();
         assertNothingIsLeft("image");
