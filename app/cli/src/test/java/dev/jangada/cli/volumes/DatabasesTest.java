@@ -220,9 +220,15 @@ final class DatabasesTest {
                                     !volume.path("consistency").asText().equals("paused"))
                             .map(volume -> volume.path("name").asText() + " " + volume.path("unprotected")))
                     .containsExactlyInAnyOrder("data-valkey-0 false", "data-sqlite-0 true");
-            assertThat(status().path("findings").toString())
-                    .contains("databases-unprotected", "jangada.dev/pause")
+            Map<String, String> findings = status().path("findings")
+                    .valueStream()
+                    .collect(Collectors.toMap(
+                            finding -> finding.path("code").asText(),
+                            finding -> finding.path("sentence").asText()));
+            assertThat(findings.get("databases-unprotected"))
+                    .contains("data-sqlite-0", "jangada.dev/pause")
                     .doesNotContain("valkey");
+            assertThat(findings.get("volumes-apart")).contains("data-valkey-0");
         } finally {
             lab.kubectl("annotate", "pvc", "data-valkey-0", "-n", BANK, "jangada.dev/accept-live-");
             lab.kubectl("annotate", "pod", "valkey-0", "sqlite-0", "-n", BANK, "jangada.dev/pause-");
