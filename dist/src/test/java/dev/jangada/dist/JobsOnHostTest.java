@@ -298,6 +298,31 @@ final class JobsOnHostTest {
     }
 
     @Test
+    void aRestoreIsRefusedIfANodeHasLostADirectoryWithoutABackup(@TempDir Path folder) throws IOException {
+        JobsWorkstation user = withFiles("lost", "local-path", 1, folder);
+        String files = lab.exec("lost", "files", CHECKSUMS);
+        String volume = lab.kubectl("get", "pvc/data", "-n", "lost", "--output=jsonpath={.spec.volumeName}");
+        lab.kubectl("patch", "pv", volume, "--patch={\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}");
+        user.succeeds("backup", "create", "--no-volumes");
+        lab.kubectl("delete", "namespace", "lost");
+        user.restore();
+        lab.awaitReady("lost", "files");
+        assertThat(lab.exec("lost", "files", CHECKSUMS)).isEqualTo(files);
+        lab.kubectl("delete", "namespace", "lost");
+        var _ = lab.cluster().host("node2").shell("rm -r " + VolumeLab.LOCAL_PATH + "/" + volume + "_*");
+
+        CommandResult refused = user.run("restore", "--from=backup:latest", "-n", "lost", "--yes");
+
+        assertThat(refused.exit()).as(refused.stderr()).isEqualTo(5);
+        assertThat(refused.stderr()).containsIgnoringWhitespaces("missing or empty", "node2:" + VolumeLab.LOCAL_PATH);
+        assertThat(lab.cluster().api().answers("/api/v1/namespaces/lost")).isFalse();
+        assertNothingIsLeft("lost");
+        user.succeeds("restore", "resume", user.newestRestore(), "--force");
+        lab.awaitReady("lost", "files");
+        lab.kubectl("delete", "namespace/lost", "pv/" + volume);
+    }
+
+    @Test
     void aSingleCommandRunsAgainInThePodThatReplacesALostOne(@TempDir Path state) {
         var warnings = new ArrayList<Problem>();
         String image = "localhost/jangada:" + PackageHost.VERSION;

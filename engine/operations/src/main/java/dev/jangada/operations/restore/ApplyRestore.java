@@ -20,6 +20,7 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.RepositoryOpener;
+import dev.jangada.operations.jobs.JobNodes;
 import dev.jangada.operations.source.ClusterStateSource;
 import dev.jangada.operations.source.EncryptedSecrets;
 import dev.jangada.problem.ExitCode;
@@ -142,6 +143,14 @@ public final class ApplyRestore {
      */
     public Result run(String resume, Duration volumeTimeout, RestoreListener listener) {
         restore.restores().expireSecrets(cluster.clock().instant(), cluster.notices()::warn);
+        if (!isForced
+                && JobNodes.of(cluster).isPresent()
+                && !Files.exists(restore.folder().journal())) {
+            try (var directories = new TargetDirectories(
+                    cluster, restore.liveTarget(), restore.plan().header().options())) {
+                directories.requireNoneLost(restore.plan(), resume);
+            }
+        }
         List<StoredData> files = DataSession.files(restore.plan());
         // A plan that only overwrites a volume has no backup open as its source.
         Optional<Repository> open = origin.map(ClusterStateSource.Origin::repository)

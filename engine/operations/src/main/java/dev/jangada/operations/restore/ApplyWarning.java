@@ -6,6 +6,8 @@ import dev.jangada.problem.Warning;
 public enum ApplyWarning implements Warning {
     /** The repository whose key would encrypt the saved Secrets cannot be opened. */
     SECRETS_NOT_ENCRYPTED(Outcome.HELD_BACK),
+    DIRECTORIES_LOST(Outcome.HELD_BACK),
+    DIRECTORIES_NOT_CHECKED(Outcome.HELD_BACK),
     RESUME_UNDONE(Outcome.HELD_BACK),
     RESUME_TAKEN_OVER(Outcome.HELD_BACK),
     /** The command line shows the plan, and asks again. */

@@ -14,7 +14,6 @@ import dev.jangada.kube.dump.convert.VersionConverter;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.jobs.JobNodes;
 import dev.jangada.operations.source.ClusterStateSource;
 import dev.jangada.operations.source.KnownFailures;
 import dev.jangada.operations.source.MonitoredSource;
@@ -112,7 +111,7 @@ public final class RestoreDraft implements AutoCloseable {
             RestoreFolder folder, RestoreOptions chosen, ReadProgress progress, boolean allowPartial) {
         RestoreOptions options = chosen.withMappedServices();
         boolean isPlanned = false;
-        try (TargetDirectories directories = directories().orElse(null)) {
+        try (TargetDirectories directories = directories(options).orElse(null)) {
             RequiredNamespaces.check(options, source, target);
             List<Reason> notes = source
                     .as(ClusterStateSource.class)
@@ -146,11 +145,9 @@ public final class RestoreDraft implements AutoCloseable {
         }
     }
 
-    /** Planning must not create a Job. */
-    private Optional<TargetDirectories> directories() {
-        return withVolumeData
-                .filter(cluster -> JobNodes.of(cluster).isEmpty())
-                .flatMap(cluster -> target.as(LiveSource.class).map(live -> new TargetDirectories(cluster, live)));
+    private Optional<TargetDirectories> directories(RestoreOptions options) {
+        return withVolumeData.flatMap(
+                cluster -> target.as(LiveSource.class).map(live -> new TargetDirectories(cluster, live, options)));
     }
 
     /** Deletes the folder of a restore that has no plan; what is left is only that. */

@@ -149,7 +149,9 @@ class StorageMatrixTest {
                             "{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: shop, name: web}, spec: {replicas: 1, template: {spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}}}}"));
             world.suffer(accident);
             for (boolean isLost : List.of(true, false)) {
-                world.directories = _ -> isLost;
+                world.directories =
+                        (pvc, _) -> Optional.of(new Consequence(ConsequenceType.VOLUME_DIRECTORY_LOST, pvc, ""))
+                                .filter(_ -> isLost);
                 boolean isHeldBack = isLost && kind == StorageKind.LOCAL_PATH;
 
                 Plan plan = world.plan(false, RestoreOptions.DEFAULT);

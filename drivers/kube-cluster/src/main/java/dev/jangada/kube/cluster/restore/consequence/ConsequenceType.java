@@ -85,6 +85,7 @@ public enum ConsequenceType implements Warning {
     VOLUME_REATTACHED("volume-reattached", Category.NOTICE, Handling.NOTED),
     VOLUME_RETAINED("volume-retained", Category.NOTICE, Handling.PUT_RIGHT),
     VOLUME_NOT_CHECKED("volume-not-checked", Category.NOTICE, Handling.NOTED),
+    VOLUME_CHECKED_BY_JOB("volume-checked-by-job", Category.NOTICE, Handling.NOTED),
     PVC_FOR_OPERATOR("pvc-for-operator", Category.NOTICE, Handling.PUT_RIGHT),
     VOLUME_RESERVED("volume-reserved", Category.NOTICE, Handling.NOTED),
     RESERVATION_ENDS("reservation-ends", Category.NOTICE, Handling.NOTED),

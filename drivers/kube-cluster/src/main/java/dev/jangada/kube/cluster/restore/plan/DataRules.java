@@ -263,13 +263,13 @@ final class DataRules {
         }
         return inventory.hasClaim(pvc.namespace(), pvc.name())
                 ? Optional.empty()
-                : find(new ObjectKey(RestoredKinds.PV, "", name)).flatMap(volume -> lostDirectory(pvc, volume.tree()));
+                : find(new ObjectKey(RestoredKinds.PV, "", name)).flatMap(volume -> checkDirectory(pvc, volume.tree()));
     }
 
-    private Optional<Consequence> lostDirectory(ObjectKey pvc, JsonNode volume) {
+    private Optional<Consequence> checkDirectory(ObjectKey pvc, JsonNode volume) {
         return StorageLocation.of(volume.path("spec"))
-                .filter(place -> place.isOnNode() && directories.isLost(volume))
-                .flatMap(place -> warning(ConsequenceType.VOLUME_DIRECTORY_LOST, pvc, place.toString()));
+                .filter(StorageLocation::isOnNode)
+                .flatMap(_ -> directories.check(pvc, volume));
     }
 
     /** @param key its key in the target */
@@ -476,7 +476,7 @@ final class DataRules {
         if (!isBoundAnew) {
             return Optional.empty();
         }
-        return lostDirectory(claim.key(), former.tree())
+        return checkDirectory(claim.key(), former.tree())
                 .or(() -> former.fate() == FormerVolume.Fate.RESTORABLE
                                 || claim.files().isPresent()
                         ? warning(ConsequenceType.VOLUME_NOT_CHECKED, claim.key(), former.whereabouts())
