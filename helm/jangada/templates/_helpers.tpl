@@ -54,12 +54,12 @@ Without a StorageClass, it would never be bound, and no backup would start.
 {{- $cluster := get .root.Values.clusters .name }}
 {{- $defaults := dict
   "repository" (dict "passwordFile" "passphrase")
-  "schedule" (dict "timeout" (printf "%dmin" (int .root.Values.timeoutMinutes)) "retryUnreachable" "15min") }}
+  "schedule" (dict "timeout" (printf "%dm" (int .root.Values.timeoutMinutes)) "retryUnreachable" "15m") }}
 {{- if not $cluster.local }}
 {{- $_ := set $defaults "cluster" (dict "kubeconfig" "kubeconfig") }}
 {{- end }}
 {{- if hasKey $cluster "recorder" }}
-{{- $_ := set $defaults.schedule "expectRecorder" (ternary "always" "never" $cluster.recorder) }}
+{{- $_ := set $defaults.schedule "expectRecorder" $cluster.recorder }}
 {{- end }}
 {{- $settings := mergeOverwrite (deepCopy .root.Values.settings) (deepCopy $cluster.settings) }}
 {{- range $setting, $value := dict "calendar" (printf "clusters.%s.schedule" .name) "timeout" "timeoutMinutes" }}

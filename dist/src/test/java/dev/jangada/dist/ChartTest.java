@@ -31,6 +31,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chart against a real API server that enforces the restricted Pod Security Standard. */
 @Tag("release")
@@ -376,11 +377,11 @@ final class ChartTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, always", "false, never"})
-    void theRecorderValueTellsTheRunsWhetherToExpectOne(boolean recorder, String setting) throws IOException {
+    @ValueSource(booleans = {true, false})
+    void theRecorderValueTellsTheRunsWhetherToExpectOne(boolean recorder) throws IOException {
         assertThat(helm.withChart(VALUES.replace("recorder: true", "recorder: " + recorder), "template", "fleet")
                         .orFail())
-                .containsOnlyOnce("expectRecorder: " + setting);
+                .containsOnlyOnce("expectRecorder: " + recorder);
     }
 
     @ParameterizedTest

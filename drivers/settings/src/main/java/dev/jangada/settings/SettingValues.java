@@ -202,7 +202,7 @@ final class SettingValues {
                 pauses && !Boolean.FALSE.equals(value(VOLUMES_PAUSE_TOGETHER)),
                 !Boolean.FALSE.equals(value(VOLUMES_DATABASE_COMMANDS)),
                 Boolean.TRUE.equals(value(VOLUMES_HOOKS)),
-                !"never".equals(value(VOLUMES_SNAPSHOTS)),
+                !Boolean.FALSE.equals(value(VOLUMES_SNAPSHOTS)),
                 as(VOLUMES_BANDWIDTH, ByteRate.class).stream()
                         .mapToLong(ByteRate::bytesPerSecond)
                         .findFirst(),

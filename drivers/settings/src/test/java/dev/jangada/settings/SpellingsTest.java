@@ -2,7 +2,6 @@ package dev.jangada.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.settings.table.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every spelling of a value means the same as the released one, and is reported as that is. */
+/** Backups contain settings, so the spellings of all releases keep their meaning. */
 @Tag("gate")
 @Tag("setup")
 final class SpellingsTest {
@@ -37,18 +36,6 @@ final class SpellingsTest {
         ParsedSettings other = read(folder, yaml.formatted(released));
         assertThat(one.settings()).isEqualTo(other.settings());
         assertThat(one.given()).isEqualTo(other.given());
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "VOLUMES_HOOKS,never,false",
-        "VOLUMES_SNAPSHOTS,auto,true",
-        "DRILL_TIMEOUT,30min,30m",
-        "VOLUMES_EVERY,always,always"
-    })
-    void defaultsKeepTheirSpellingForScripts(Setting setting, String json, String documented) {
-        assertThat(setting.defaultValue()).contains(json);
-        assertThat(setting.documentedDefault()).contains(documented);
     }
 
     private static ParsedSettings read(Path folder, String yaml) throws IOException {

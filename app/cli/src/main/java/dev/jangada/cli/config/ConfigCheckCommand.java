@@ -110,7 +110,6 @@ final class ConfigCheckCommand implements Callable<Integer> {
         lines(ConfigMessage.CHECK_UNDERSTOOD, read.given());
         Map<Setting, String> defaults = defaults(read);
         defaults.keySet().removeIf(setting -> Feature.isOff(setting, settings));
-        defaults.replaceAll((setting, value) -> setting.documentedDefault().orElse(value));
         Optional<FleetMember> selected =
                 jangada.globals().memberName().flatMap(_ -> jangada.globals().plannedMember());
         selected.filter(member -> member.settingsFile().equals(read.file()))
@@ -150,7 +149,7 @@ final class ConfigCheckCommand implements Callable<Integer> {
 
     private void json(ParsedSettings read, List<Mistake> mistakes, List<Mistake> warnings) throws IOException {
         ObjectNode json = Json.object()
-                .put("formatVersion", 1)
+                .put("formatVersion", 2)
                 .put("file", read.file().toString())
                 .put("right", mistakes.isEmpty());
         list(json.putArray("mistakes"), mistakes);

@@ -274,7 +274,7 @@ class ConfigCommandsTest {
 
     /** Scripts read them, also those of features that are off. */
     @Test
-    void theJsonKeepsTheReleasedDefaultsAndSpellings() throws IOException {
+    void theJsonHasAllDefaultsAsTheManualSpellsThem() throws IOException {
         Path file = write(
                 "c.yaml",
                 "notify: {email: {host: mail, from: a@example.org, to: b@example.org, tls: never}}\nschedule: {retryUnreachable: 90min}");
@@ -291,14 +291,14 @@ class ConfigCommandsTest {
                         .propertyStream()
                         .map(field -> field.getKey() + "=" + field.getValue().textValue()))
                 .contains("""
-                        cluster.etcd.compareHashes=always kubespray.backupMaxAge=1h repository.bucketLookup=auto
-                        selection.includeWorkers=never volumes.select=all volumes.hooks=never volumes.snapshots=auto
+                        cluster.etcd.compareHashes=true kubespray.backupMaxAge=1h repository.bucketLookup=auto
+                        selection.includeWorkers=false volumes.select=all volumes.hooks=false volumes.snapshots=true
                         volumes.every=always volumes.timeout=12h retention.keepChanges=14d schedule.calendar=04:30
-                        schedule.randomDelay=5min schedule.maxAge=26h schedule.verify=always schedule.forget=always
-                        schedule.prune=7d schedule.retryLock=1h schedule.timeout=20h drill.every=7d drill.local=never
-                        drill.timeout=30min serve.address=127.0.0.1 serve.groupsHeader=X-Forwarded-Groups""".split("\\s", -1));
+                        schedule.randomDelay=5m schedule.maxAge=26h schedule.verify=always schedule.forget=always
+                        schedule.prune=7d schedule.retryLock=1h schedule.timeout=20h drill.every=7d drill.local=false
+                        drill.timeout=30m serve.address=127.0.0.1 serve.groupsHeader=X-Forwarded-Groups""".split("\\s", -1));
         assertThat(json.at("/settings/notify.email.tls").textValue()).isEqualTo("false");
-        assertThat(json.at("/settings/schedule.retryUnreachable").textValue()).isEqualTo("1h30min");
+        assertThat(json.at("/settings/schedule.retryUnreachable").textValue()).isEqualTo("1h30m");
         assertThat(json.at("/features/volumes").textValue()).isEqualTo("off");
         assertThat(json.at("/features/notifications").textValue()).isEqualTo("on");
     }

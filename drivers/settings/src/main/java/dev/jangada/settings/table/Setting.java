@@ -1,7 +1,6 @@
 package dev.jangada.settings.table;
 
 import dev.jangada.problem.Message;
-import dev.jangada.problem.OnOff;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,7 @@ public enum Setting implements Message {
     ETCD_PASSWORD_FILE("cluster.etcd.passwordFile", ValueType.SECRET_FILE, "secrets/etcd-password"),
     ETCD_ENCRYPTION_CONFIG_FILE(
             "cluster.etcd.encryptionConfigFile", ValueType.SECRET_FILE, "/etc/kubernetes/ssl/secrets_encryption.yaml"),
-    ETCD_COMPARE_HASHES("cluster.etcd.compareHashes", ValueType.SWITCH, "false", "always"),
+    ETCD_COMPARE_HASHES("cluster.etcd.compareHashes", ValueType.SWITCH, "false", "true"),
     ETCD_SNAPSHOT_COMMAND(
             "cluster.etcd.snapshotCommand", ValueType.COMMAND, "[talosctl, -n, 10.0.0.11, etcd, snapshot, '{file}']"),
 
@@ -44,7 +43,7 @@ public enum Setting implements Message {
     HOSTS_PORT("hosts.port", ValueType.PORT, "22"),
     HOSTS_USER("hosts.user", ValueType.WORD, "ubuntu"),
     HOSTS_KEY_FILE("hosts.keyFile", ValueType.SECRET_FILE, "~/.ssh/id_ed25519"),
-    HOSTS_SUDO("hosts.sudo", ValueType.SWITCH, "false", "always"),
+    HOSTS_SUDO("hosts.sudo", ValueType.SWITCH, "false", "true"),
     HOSTS_ROLES("hosts.roles", ValueType.ROLES, "[control-plane, etcd]"),
 
     KUBESPRAY("kubespray", ValueType.SECTION),
@@ -87,7 +86,7 @@ public enum Setting implements Message {
     SELECTION_EXCLUDE_NAMES("selection.excludeNames", ValueType.TEXTS, "['*-canary']"),
     SELECTION_SELECTOR("selection.selector", ValueType.LABEL_SELECTOR, "app=web,tier!=test"),
     SELECTION_FIELD_SELECTOR("selection.fieldSelector", ValueType.FIELD_SELECTOR, "metadata.namespace!=kube-system"),
-    SELECTION_INCLUDE_WORKERS("selection.includeWorkers", ValueType.SWITCH, "true", "never"),
+    SELECTION_INCLUDE_WORKERS("selection.includeWorkers", ValueType.SWITCH, "true", "false"),
 
     VOLUMES("volumes", ValueType.FEATURE),
     VOLUMES_SELECT("volumes.select", ValueType.ALL_OR_ANNOTATED, "annotated", "all"),
@@ -97,12 +96,12 @@ public enum Setting implements Message {
     VOLUMES_EXCLUDE_STORAGE_CLASSES("volumes.excludeStorageClasses", ValueType.TEXTS, "[scratch]"),
     VOLUMES_EXCLUDE_PATHS("volumes.excludePaths", ValueType.PATH_PATTERNS, "[lost+found, '**/*.tmp']"),
     VOLUMES_SELECTOR("volumes.selector", ValueType.LABEL_SELECTOR, "tier!=cache"),
-    VOLUMES_PAUSE("volumes.pause", ValueType.SWITCH, "false", "always"),
-    VOLUMES_PAUSE_TOGETHER("volumes.pauseTogether", ValueType.SWITCH, "false", "always"),
+    VOLUMES_PAUSE("volumes.pause", ValueType.SWITCH, "false", "true"),
+    VOLUMES_PAUSE_TOGETHER("volumes.pauseTogether", ValueType.SWITCH, "false", "true"),
     VOLUMES_MAX_PAUSE("volumes.maxPause", ValueType.TIME_SPAN, "2s", "5s"),
-    VOLUMES_DATABASE_COMMANDS("volumes.databaseCommands", ValueType.SWITCH, "false", "always"),
-    VOLUMES_HOOKS("volumes.hooks", ValueType.SWITCH, "true", "never"),
-    VOLUMES_SNAPSHOTS("volumes.snapshots", ValueType.AUTO_SWITCH, "false", "auto"),
+    VOLUMES_DATABASE_COMMANDS("volumes.databaseCommands", ValueType.SWITCH, "false", "true"),
+    VOLUMES_HOOKS("volumes.hooks", ValueType.SWITCH, "true", "false"),
+    VOLUMES_SNAPSHOTS("volumes.snapshots", ValueType.AUTO_SWITCH, "false", "true"),
     VOLUMES_IMAGES("volumes.images", ValueType.SWITCH_OR_AUTO, "true", "auto"),
     VOLUMES_INCLUDE_IMAGES("volumes.includeImages", ValueType.TEXTS, "['registry.example.org/*']"),
     VOLUMES_EXCLUDE_IMAGES("volumes.excludeImages", ValueType.TEXTS, "['nvcr.io/*']"),
@@ -154,7 +153,7 @@ public enum Setting implements Message {
     COPIES_KEEP_CHANGES("copies.retention.keepChanges", RETENTION_KEEP_CHANGES),
     SCHEDULE("schedule", ValueType.SECTION),
     SCHEDULE_CALENDAR("schedule.calendar", ValueType.CALENDAR, "Mon..Fri 04:30", "04:30"),
-    SCHEDULE_RANDOM_DELAY("schedule.randomDelay", ValueType.TIME_SPAN_OR_NONE, "10m", "5min"),
+    SCHEDULE_RANDOM_DELAY("schedule.randomDelay", ValueType.TIME_SPAN_OR_NONE, "10m", "5m"),
     SCHEDULE_MAX_AGE("schedule.maxAge", ValueType.TIME_SPAN, "2d", "26h"),
     SCHEDULE_VERIFY("schedule.verify", ValueType.CADENCE, "7d", "always"),
     SCHEDULE_FORGET("schedule.forget", ValueType.CADENCE, "1d", "always"),
@@ -168,12 +167,12 @@ public enum Setting implements Message {
     DRILL("drill", ValueType.FEATURE),
     DRILL_EVERY("drill.every", ValueType.CADENCE, "1d", "7d"),
     DRILL_HOST("drill.host", ValueType.WORD, "spare1"),
-    DRILL_LOCAL("drill.local", ValueType.SWITCH, "false", "never"),
+    DRILL_LOCAL("drill.local", ValueType.SWITCH, "false", "false"),
     DRILL_ETCD_BINARY("drill.etcdBinary", ValueType.PATH, "/opt/kubernetes/etcd"),
     DRILL_API_SERVER_BINARY("drill.apiServerBinary", ValueType.PATH, "/opt/kubernetes/kube-apiserver"),
     DRILL_CHECK("drill.check", ValueType.COMMAND, "[kubectl, get, secret, database, -n, shop]"),
-    DRILL_WORKLOADS("drill.workloads", ValueType.SWITCH, "true", "never"),
-    DRILL_TIMEOUT("drill.timeout", ValueType.TIME_SPAN, "1h", "30min"),
+    DRILL_WORKLOADS("drill.workloads", ValueType.SWITCH, "true", "false"),
+    DRILL_TIMEOUT("drill.timeout", ValueType.TIME_SPAN, "1h", "30m"),
 
     METRICS("metrics", ValueType.SECTION),
     METRICS_TEXTFILE("metrics.textfile", ValueType.PATH, "/var/lib/node_exporter/textfile_collector/jangada.prom"),
@@ -263,14 +262,6 @@ public enum Setting implements Message {
     /** The value if the file has none; empty if that depends on the machine. */
     public Optional<String> defaultValue() {
         return Optional.ofNullable(defaultValue);
-    }
-
-    /** The default in the documented spelling. {@link #defaultValue} has the spelling that JSON output keeps. */
-    public Optional<String> documentedDefault() {
-        return defaultValue()
-                .map(value -> type().isSwitch()
-                        ? String.valueOf(OnOff.parse(value).orElse(true))
-                        : value.replaceFirst("^(\\d+m)in$", "$1"));
     }
 
     /** The key of the section that has this setting; empty for the top level. */

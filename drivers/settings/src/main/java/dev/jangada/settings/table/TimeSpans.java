@@ -17,13 +17,13 @@ public final class TimeSpans {
         return Durations.parse(text).orElseThrow(() -> new IllegalArgumentException(text));
     }
 
-    /** The text of a duration, as the JSON of {@code config check} has it. */
+    /** The text of a duration, as in a settings file. */
     public static String text(Duration span) {
         String text = part(span.toDaysPart(), "d")
                 + part(span.toHoursPart(), "h")
-                + part(span.toMinutesPart(), "min")
+                + part(span.toMinutesPart(), "m")
                 + part(span.toSecondsPart(), "s");
-        return text.isEmpty() ? "0min" : text;
+        return text.isEmpty() ? "0m" : text;
     }
 
     private static String part(long count, String unit) {

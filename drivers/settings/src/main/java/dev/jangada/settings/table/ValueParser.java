@@ -141,7 +141,7 @@ public final class ValueParser {
                         case SWITCH -> OnOff.parse(text).orElseThrow();
                         case SWITCH_OR_AUTO ->
                             text.equals("auto") ? text : OnOff.parse(text).orElseThrow();
-                        case AUTO_SWITCH -> OnOff.parse(text).orElse(true) ? "auto" : "never";
+                        case AUTO_SWITCH -> OnOff.parse(text).orElse(true);
                         case TEXTS, PVC_NAMES, PATH_PATTERNS -> UserText.trimmed(text);
                         case RATE -> ByteRate.parse(text);
                         case TEXT,

@@ -113,7 +113,7 @@ public final class SchemaWriter {
                 property.putArray("anyOf").add(text(shape.form())).addObject().put("const", 0);
             default -> property.setAll(text(shape.form()));
         }
-        setting.documentedDefault().ifPresent(fallback -> property.set("default", node(shape, fallback)));
+        setting.defaultValue().ifPresent(fallback -> property.set("default", node(shape, fallback)));
         if (!shape.isNumber() && !shape.isList() && shape != ValueType.COMMAND) {
             property.putArray("examples").add(node(shape, setting.example()));
         }

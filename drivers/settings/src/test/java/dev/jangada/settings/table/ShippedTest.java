@@ -114,7 +114,7 @@ class ShippedTest {
                         setting.key(),
                         setting.in(language),
                         english ? type : portuguese(type),
-                        setting.documentedDefault()
+                        setting.defaultValue()
                                 .map(text -> (english ? "; default: `" : "; padrão: `") + text + "`")
                                 .orElse(""));
     }
