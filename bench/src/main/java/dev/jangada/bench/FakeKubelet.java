@@ -34,9 +34,6 @@ final class FakeKubelet implements AutoCloseable {
     private static final Pattern TOKEN = Pattern.compile("command=([0-9a-f-]{36})[& ]");
     private static final Pattern PATHS = Pattern.compile(" node\\.sh paths '[^']*' (.+)$");
 
-    /** How 1.0.0 asks for a path. */
-    private static final Pattern DIRECTORY = Pattern.compile(" node\\.sh directory (\\S+)$");
-
     private final ServerSocket server;
     private final FakeWorker worker;
 
@@ -103,11 +100,7 @@ final class FakeKubelet implements AutoCloseable {
 
     private static String output(String command) {
         Matcher paths = PATHS.matcher(command);
-        if (paths.find()) {
-            return paths.group(1).replace(" ", "\0\0\0") + "\0\0\0";
-        }
-        Matcher directory = DIRECTORY.matcher(command);
-        return directory.find() ? directory.group(1) + "\n" : "";
+        return paths.find() ? paths.group(1).replace(" ", "\0\0\0") + "\0\0\0" : "";
     }
 
     /** Reads a line with a length, and so many bytes, as {@code command.sh} does. */

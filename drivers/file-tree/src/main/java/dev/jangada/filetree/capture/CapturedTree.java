@@ -6,7 +6,6 @@ import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.repository.format.Node;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -42,11 +41,6 @@ public record CapturedTree(
         long youngBytes) {
 
     static final int MAX_DATABASE_FILES = 20;
-
-    public CapturedTree {
-        // The worker of release 1.1 does not send it.
-        rewritten = Objects.requireNonNullElse(rewritten, PathSample.NONE);
-    }
 
     /** The databases whose files changed while they were read. If the examples cannot rule that out, one counts as changed. */
     public List<DatabaseFile> changedDatabases() {

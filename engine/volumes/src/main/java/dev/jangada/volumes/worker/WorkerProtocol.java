@@ -1,6 +1,5 @@
 package dev.jangada.volumes.worker;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JavaType;
@@ -50,8 +49,8 @@ import org.jspecify.annotations.Nullable;
  * worker answers each with any number of {@link Reply.Progress} lines, and then one other reply. After {@link Reply.Failed}, it ends.
  */
 public final class WorkerProtocol {
-    /** Both sides must have the same. */
-    public static final int VERSION = 2;
+    /** Both sides must have the same. Raise it when a request or reply changes: a worker refuses any other. */
+    public static final int VERSION = 3;
 
     /** The first argument of the launcher that starts a worker. */
     public static final String LAUNCHER_OPTION = "--volume-worker";
@@ -99,16 +98,14 @@ public final class WorkerProtocol {
             }
         }
 
-        /** @param earlier omitted if there is none, because the workers of earlier releases refuse the field */
+        /** @param earlier what the volume has from an earlier restore, if that may be trusted */
         record Restore(
                 VolumeLocation location,
                 Node root,
                 List<String> paths,
                 TreeRestore.Existing existing,
                 ExcludedPaths neverDeleted,
-
-                @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-                Earlier earlier)
+                @Nullable Earlier earlier)
                 implements Request {
             public static Restore of(RestoreTask task) {
                 return new Restore(

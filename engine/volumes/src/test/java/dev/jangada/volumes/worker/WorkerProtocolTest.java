@@ -17,9 +17,8 @@ import org.junit.jupiter.api.Test;
 @Tag("volume-jobs")
 class WorkerProtocolTest {
 
-    /** The image of a Job can be of another release, which knows only these fields. */
     @Test
-    void aFullRepositoryIsRecognisedWithoutAFurtherField() throws IOException {
+    void aFullRepositoryIsRecognizedByItsCode() throws IOException {
         var full = new Problem(ExitCode.FAILED, RepositoryMessage.NESTED_DISK_FULL, "volumes", 100);
 
         byte[] line = WorkerProtocol.line(new Reply.Failed(full.exitCode(), Remark.of(full)));
