@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A {@link Selection} as dumps, plans and backups store it. What is stored must not change: older programs read it. */
+/** A {@link Selection} as dumps, plans and backups store it. What is stored must not change: the tags of backups are made of it. */
 public final class SelectionJson {
 
     private static final String KINDS = "kinds";

@@ -94,10 +94,6 @@ final class Assessment {
                 .ifPresent(time -> add(Health.DEGRADED, FleetMessage.INCIDENT, time));
     }
 
-    static boolean isDerived(String code) {
-        return DERIVED.keySet().stream().anyMatch(type -> type.code().equals(code));
-    }
-
     /** Adds the reported findings that no other sentence covers. Call it last. */
     void reported(StatusDocument document, Optional<RecorderDocument> recorder) {
         if (document.verdict().isEmpty()) {

@@ -73,18 +73,12 @@ final class DocumentDraft {
         if (seen.checked().contains(FindingType.RECORDER_BEHIND)) {
             hasRecorder = read.orElseThrow().layers().isRecorderExpected();
         }
-        List<String> codes = reported.findings().stream()
-                .filter(finding -> Health.of(finding.severity(), finding.isUnknown()) != Health.OK)
-                .map(ReportedVerdict.Finding::code)
-                .filter(code -> !Assessment.isDerived(code))
-                .distinct()
-                .toList();
         backups = read.map(stored -> new StatusDocument.Backups(
                 stored.verifications().usable().map(Backup::time),
                 stored.verifications().verified().map(Backup::time),
                 stored.drills().lastPassed().map(EvidenceEntry::begun),
                 stored.drills().failed().map(outcome -> outcome.drill().begun()),
-                codes));
+                List.of()));
     }
 
     StatusDocument document(String cluster, Instant written, String tool) {

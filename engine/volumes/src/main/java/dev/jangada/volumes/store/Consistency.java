@@ -2,7 +2,6 @@ package dev.jangada.volumes.store;
 
 import dev.jangada.kube.cluster.restore.Coded;
 import dev.jangada.problem.LocalizedMessage;
-import java.util.stream.Stream;
 
 /** Whether the data in a volume backup is from one point in time. */
 public enum Consistency implements Coded {
@@ -30,21 +29,13 @@ public enum Consistency implements Coded {
         return code;
     }
 
-    /** The nearest value that Jangada 1.0.0 can read. It takes a record with an unknown code for damaged. */
-    Consistency compatible() {
-        return this == PAUSED || this == BACKUP_MODE ? SNAPSHOT : this;
-    }
-
     /**
      * Reads a stored consistency.
      *
-     * @param exact the code of one that differs from its {@link #compatible} value; that of a later release is ignored
+     * @param exact empty, except where releases 1.1 and 1.2 stored {@link #PAUSED} or {@link #BACKUP_MODE} beside the code of a snapshot
      */
-    static Consistency parse(String compatible, String exact) {
-        return Stream.of(values())
-                .filter(known -> known.storedCode().equals(exact))
-                .findFirst()
-                .orElseGet(() -> Coded.parse(Consistency.class, compatible));
+    static Consistency parse(String code, String exact) {
+        return Coded.parse(Consistency.class, exact.isEmpty() ? code : exact);
     }
 
     /** The code for tables and plans. Hooks are mentioned, but do not raise it: Jangada cannot know what they achieve. */

@@ -159,10 +159,6 @@ final class RecordJson {
     }
 
     private static ObjectNode summary(ObjectNode json, VolumeSummary summary) {
-        Consistency consistency = summary.consistency();
-        if (consistency != consistency.compatible()) {
-            json.put("exactConsistency", consistency.storedCode());
-        }
         if (summary.pause().isPositive()) {
             json.put("pauseMillis", summary.pause().toMillis());
         }
@@ -173,7 +169,7 @@ final class RecordJson {
         summary.membership().fields().forEach(json::put);
         return name(json, summary.name())
                 .put("method", summary.method().storedCode())
-                .put("consistency", consistency.compatible().storedCode())
+                .put("consistency", summary.consistency().storedCode())
                 .put("hooks", summary.withHooks())
                 .put("started", summary.started().toString())
                 .put("finished", summary.finished().toString())

@@ -89,11 +89,7 @@ public record VolumeBackup(
         var tags = new ArrayList<>(List.of(VOLUME_TAG));
         tags.addAll(origin.tags());
         tags.add(tag("method", summary.method().storedCode()));
-        Consistency consistency = summary.consistency();
-        tags.add(tag("consistency", consistency.compatible().storedCode()));
-        if (consistency != consistency.compatible()) {
-            tags.add(tag("exact-consistency", consistency.storedCode()));
-        }
+        tags.add(tag("consistency", summary.consistency().storedCode()));
         if (summary.pause().isPositive()) {
             tags.add(tag("pause-millis", summary.pause().toMillis()));
         }

@@ -126,20 +126,18 @@ class VolumeFormatTest {
         return RecordJson.readRecord(new Id(0, 0, 0, 0), new ByteArrayInputStream(Json.bytes(json)));
     }
 
-    /** To release 1.0.0, a record with a consistency that it does not know is damaged. */
     @ParameterizedTest
     @ValueSource(strings = {"paused", "backup_mode"})
-    void aNewConsistencyIsStoredAsASnapshotForEarlierReleases(String code) throws IOException {
+    void aConsistencyThatWasStoredBesideASnapshotIsRead(String code) throws IOException {
         var record = (ObjectNode) json("volume.json");
         VolumeRecord newer = read(record.put("consistency", "snapshot").put("exactConsistency", code));
         var origin = new Origin("production", Optional.empty(), Optional.empty(), "test");
 
         assertThat(newer.summary().consistency().storedCode()).isEqualTo(code);
-        assertThat(Json.mapper().readTree(RecordJson.write(newer))).isEqualTo(record);
+        assertThat(Json.mapper().readTree(RecordJson.write(newer)))
+                .isEqualTo(record.put("consistency", code).without("exactConsistency"));
         assertThat(VolumeBackup.snapshot(origin, newer, new Id(0, 0, 0, 0), Optional.empty(), Optional.empty())
                         .tags())
-                .contains("consistency=snapshot", "exact-consistency=" + code);
-        assertThat(read(record.put("exactConsistency", "later")).summary().consistency())
-                .isEqualTo(Consistency.SNAPSHOT);
+                .contains("consistency=" + code);
     }
 }

@@ -50,14 +50,7 @@ final class PlanJson {
             counts.put(action.storedCode(), header.count(action));
         }
         ObjectNode leftOut = json.putObject("leftOut");
-        // The first release refuses a plan with a reason in "leftOut" that it does not know.
-        ObjectNode alsoLeftOut = Json.object();
-        header.leftOut()
-                .forEach((reason, count) ->
-                        (reason == Sanitizer.Reason.BEING_DELETED ? alsoLeftOut : leftOut).put(code(reason), count));
-        if (!alsoLeftOut.isEmpty()) {
-            json.set("alsoLeftOut", alsoLeftOut);
-        }
+        header.leftOut().forEach((reason, count) -> leftOut.put(code(reason), count));
         ArrayNode owners = json.putArray("owners");
         header.ownerKinds().stream().sorted().forEach(kind -> owners.add(kind.toString()));
         ArrayNode late = json.putArray("late");
@@ -84,6 +77,7 @@ final class PlanJson {
             counts.put(action, json.path("counts").path(action.storedCode()).asLong());
         }
         var leftOut = new EnumMap<Sanitizer.Reason, Long>(Sanitizer.Reason.class);
+        // Releases up to 1.2.0 stored one of the counts in the second field.
         for (String field : List.of("leftOut", "alsoLeftOut")) {
             json.path(field)
                     .properties()

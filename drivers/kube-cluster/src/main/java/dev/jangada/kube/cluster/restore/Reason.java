@@ -8,7 +8,6 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -21,19 +20,6 @@ import java.util.function.Function;
 public record Reason(RestoreMessage message, List<String> arguments, List<String> portuguese) {
 
     private static final Locale PORTUGUESE = Locale.of("pt", "BR");
-
-    /**
-     * The codes of the first release. It refuses a plan with any other code, so a newer message is stored as its English sentence, with the
-     * code in a field that the first release ignores.
-     */
-    private static final Set<String> FIRST_RELEASE_CODES = Set.of("""
-            BECAUSE DIFFERS NODE_MISSING NODE_HAS_ITS_OWN VOLUMES_SKIPPED VOLUME_PROVISIONED VOLUME_MISSING VOLUME_HELD
-            VOLUME_OF_OTHER CLAIM_WAITS NEEDED CLUSTER_SCOPE NOT_SERVED VERSION_NOT_SERVED BEING_DELETED
-            AWAITS_TERMINATION CONFLICTS REFUSED OWNERS_OUTSIDE OWNER_MISSING NODE_PORT_TAKEN ADDRESS_TAKEN
-            SOURCE_CHANGED SOURCE_LOST DRIFTED NOT_ESTABLISHED NOT_BOUND NOT_CLAIMED NO_KIND_SELECTED NO_PLAN BAD_PLAN
-            SHORT_PLAN WRONG_TARGET WRONG_SOURCE NO_RESTORE UNDOES CHANGED_SINCE NOT_EMPTY WEBHOOK_DOWN WEBHOOKS_UNKNOWN
-            OBSTACLES PLANNED_ONLY NO_CLAIM CLAIM_HAS_OTHER CLAIM_CLASS CLAIM_SIZE CLAIM_MODE
-            """.strip().split("\\s+"));
 
     public Reason {
         arguments = List.copyOf(arguments);
@@ -82,15 +68,6 @@ public record Reason(RestoreMessage message, List<String> arguments, List<String
     }
 
     ObjectNode toJson() {
-        if (!FIRST_RELEASE_CODES.contains(message.storedCode())) {
-            ObjectNode json =
-                    Reason.of(RestoreMessage.BECAUSE, in(Locale.ENGLISH)).plainJson();
-            return json.set("exact", plainJson());
-        }
-        return plainJson();
-    }
-
-    private ObjectNode plainJson() {
         ObjectNode json = Json.object().put("code", message.storedCode());
         if (!arguments.isEmpty()) {
             arguments.forEach(json.putArray("arguments")::add);
@@ -102,6 +79,7 @@ public record Reason(RestoreMessage message, List<String> arguments, List<String
     }
 
     static Reason of(JsonNode json) {
+        // Releases up to 1.2.0 stored most reasons twice: as a sentence, and by their code in this field.
         if (json.has("exact")) {
             return of(json.path("exact"));
         }

@@ -2,6 +2,8 @@ package dev.jangada.kube.cluster.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.sanitize.Sanitizer;
 import java.time.Instant;
@@ -63,17 +65,22 @@ class StoredCodesTest {
         return Arrays.stream(constants).map(Coded::storedCode).toList();
     }
 
-    /** The first release refuses a plan or journal with any other code. */
     @Test
-    void reasonsAreStoredWithCodesThatTheFirstReleaseKnows() {
+    void everyReasonIsStoredByItsCode() {
         assertThat(codes(RestoreMessage.values())).containsAll(FIRST_MESSAGES);
         for (RestoreMessage message : RestoreMessage.values()) {
             Reason why = Reason.of(message, "a", "b", "c");
-            boolean first = FIRST_MESSAGES.contains(message.storedCode());
-            assertThat(why.toJson().path("code").asText()).isEqualTo(first ? message.storedCode() : "BECAUSE");
-            assertThat(why.toJson().has("exact")).isEqualTo(!first);
+            assertThat(why.toJson().path("code").asText()).isEqualTo(message.storedCode());
             assertThat(Reason.of(why.toJson())).isEqualTo(why);
         }
+    }
+
+    @Test
+    void aReasonThatWasStoredTwiceIsReadByItsCode() {
+        Reason why = Reason.of(RestoreMessage.DATA_PVC_WITHOUT_VOLUME, "pv-1");
+        JsonNode stored =
+                Reason.of(RestoreMessage.BECAUSE, "A sentence.").toJson().set("exact", why.toJson());
+        assertThat(Reason.of(stored)).isEqualTo(why);
     }
 
     @Test
@@ -84,7 +91,7 @@ class StoredCodesTest {
     }
 
     @Test
-    void thePlansHeaderHasReasonsThatTheFirstReleaseKnows() {
+    void theCountsOfLeftOutObjectsAreReadFromBothFields() {
         var counts = new EnumMap<Sanitizer.Reason, Long>(Sanitizer.Reason.class);
         Arrays.stream(Sanitizer.Reason.values()).forEach(reason -> counts.put(reason, 1L));
         PlanHeader header = new PlanHeader(
@@ -110,8 +117,14 @@ class StoredCodesTest {
                         "made_by_system",
                         "made_by_controller",
                         "finished_job",
+                        "being_deleted",
                         "service_account_token",
                         "transient");
         assertThat(PlanJson.header(PlanJson.of(header)).leftOut()).isEqualTo(counts);
+
+        ObjectNode older = PlanJson.of(header);
+        older.putObject("alsoLeftOut")
+                .set("being_deleted", older.withObjectProperty("leftOut").remove("being_deleted"));
+        assertThat(PlanJson.header(older).leftOut()).isEqualTo(counts);
     }
 }

@@ -73,7 +73,7 @@ public record StatusDocument(
      * @param lastVerified the newest complete backup with a good verification
      * @param lastPassedDrill the start of the newest drill that passed
      * @param failedDrill the start of the newest drill that ran, if it failed
-     * @param findings for older versions, the codes of the findings that their overview cannot derive
+     * @param findings the codes of further findings; only in documents that have no verdict
      */
     public record Backups(
             Optional<Instant> lastGood,
@@ -120,7 +120,7 @@ public record StatusDocument(
             DocumentJson.put(node, "lastVerified", known.lastVerified());
             DocumentJson.put(node, "lastPassedDrill", known.lastPassedDrill());
             DocumentJson.put(node, "failedDrill", known.failedDrill());
-            known.findings().forEach(node.putArray("findings")::add);
+            known.findings().forEach(code -> node.withArrayProperty("findings").add(code));
         });
         DocumentJson.put(json, "kubernetes", kubernetes);
         DocumentJson.put(json, "identity", identity);
