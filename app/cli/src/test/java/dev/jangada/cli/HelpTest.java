@@ -14,7 +14,6 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -250,13 +249,9 @@ class HelpTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    void everyPlanCanBePreviewedAndTheHelpHasOneSpellingForThat(CommandLine command) {
+    void everyPlanCanBePreviewed(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
         String name = spec.qualifiedName(" ");
-        assertThat(spec.options())
-                .filteredOn(option -> !option.hidden())
-                .flatMap(option -> List.of(option.names()))
-                .doesNotContain("--plan", "--print", "--preview", "--rehearse", "--no-volume-data");
         boolean hasMixin =
                 spec.mixins().values().stream().anyMatch(mixin -> mixin.userObject() instanceof DryRunOption);
         assertThat(spec.findOption(DryRunOption.NAME) != null).as(name).isEqualTo(hasMixin);

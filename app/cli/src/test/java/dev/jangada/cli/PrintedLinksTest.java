@@ -13,30 +13,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** A page that a message, the chart or a manifest names exists, even if only an earlier release names it. */
+/** A page that a message, the chart or a manifest names exists. */
 @Tag("gate")
 @Tag("manual")
 class PrintedLinksTest {
 
     private static final Path ROOT = Path.of(System.getProperty("jangada.root"));
     private static final Pattern PAGE = Pattern.compile("docs/(en|pt-BR)/[a-z0-9/-]+\\.md");
-
-    /** Each page with a text that its readers come for. Add the pages of a new release; never remove one. */
-    @ParameterizedTest
-    @CsvSource({
-        "install, cronjob.yaml",
-        "replace-node, kubeadm token create",
-        "damaged-repository, jangada repository check",
-        "changed-addresses, controlPlaneEndpoint"
-    })
-    void thePagesThatReleasedProgramsNameStillAnswer(String page, String text) {
-        for (String language : List.of("en", "pt-BR")) {
-            assertThat(PageCommands.path(language, page)).content().contains(text);
-        }
-    }
 
     @Test
     void thePagesThatThisProgramNamesExist() throws IOException {

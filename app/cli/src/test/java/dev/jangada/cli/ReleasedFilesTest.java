@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,8 +33,14 @@ class ReleasedFilesTest {
     private static final Path RELEASED = Path.of("src/test/released/v1");
     /** Where the files were made. */
     private static final String BEFORE = "/srv/released";
-    /** What an answer tells is compared as well where it does not depend on the day. */
-    private static final Set<String> SAME_ANSWER = Set.of("get", "history", "diff", "etcd-hashkv", "etcd-keys");
+    /** Fields that depend on when and where a command runs, or on the commands that were run after it. */
+    private static final Map<String, List<String>> CHANGING = Map.of(
+            "backup-show",
+            List.of("evidence"),
+            "backup-verify",
+            List.of("seconds"),
+            "backup-evidence",
+            List.of("until", "timeZone", "gaps"));
 
     @TempDir
     private Path folder;
@@ -72,6 +77,8 @@ class ReleasedFilesTest {
             String command = line.substring(line.indexOf(' ') + 1)
                     // Without the option, the report is about the current month.
                     .replace("backup evidence", "backup evidence --month 2026-12")
+                    // A further record would change the answers that follow.
+                    .replace("backup verify", "backup verify --no-evidence")
                     .replace("ID", finishedRestore())
                     .replace("snapshot.db", folder.resolve("snapshot.db").toString())
                     .replace("dump:dump", "dump:" + folder.resolve("dump"));
@@ -79,14 +86,10 @@ class ReleasedFilesTest {
                     .toArray(String[]::new));
             assertThat(today.code()).as(command + today.err()).isIn(0, 6);
             JsonNode released = Json.mapper()
-                    .readTree(folder.resolve("answers/" + name + ".json").toFile());
+                    .readTree(Files.readString(folder.resolve("answers/" + name + ".json"))
+                            .replace(BEFORE + "/", ""));
             JsonNode answer = Json.mapper().readTree(today.out().replace(folder + "/", ""));
-            assertThat(ReleasedFolder.missingFields(released, answer))
-                    .as(command)
-                    .isEmpty();
-            if (SAME_ANSWER.contains(name)) {
-                assertThat(answer).as(command).isEqualTo(released);
-            }
+            ReleasedFolder.assertSameValues(name, released, answer, CHANGING.getOrDefault(name, List.of()));
         }
     }
 

@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -52,27 +52,28 @@ record ReleasedFolder(Path path) {
         }
     }
 
-    /** Fields of a released answer that today's lacks, or has with another type. */
-    static List<String> missingFields(JsonNode released, JsonNode today) {
-        var missing = new ArrayList<String>();
-        compare(released, today, "", missing);
-        return missing;
+    /**
+     * Asserts that today's Jangada reads the same values from stored files as the release did. Today's answer may have further fields.
+     *
+     * @param changing the fields that depend on when and where a command runs
+     */
+    static void assertSameValues(String name, JsonNode released, JsonNode today, List<String> changing) {
+        assertThat(changedValues("", released, today, changing)).as(name).isEmpty();
     }
 
-    private static void compare(JsonNode released, JsonNode today, String path, List<String> missing) {
-        if (released.getNodeType() != today.getNodeType()) {
-            missing.add(path + ": " + released.getNodeType() + " is now " + today.getNodeType());
-        } else if (released.isObject()) {
-            released.properties()
-                    .forEach(field -> compare(
-                            field.getValue(), today.path(field.getKey()), path + "/" + field.getKey(), missing));
-        } else if (released.isArray() && released.size() <= today.size()) {
-            for (int i = 0; i < released.size(); i++) {
-                compare(released.path(i), today.path(i), path + "/" + i, missing);
-            }
-        } else if (released.isArray()) {
-            missing.add(path + ": " + released.size() + " elements are now " + today.size());
+    private static Stream<String> changedValues(String path, JsonNode released, JsonNode today, List<String> changing) {
+        if (released.isObject() && today.isObject()) {
+            return released.propertyStream()
+                    .filter(field -> !changing.contains(field.getKey()))
+                    .flatMap(field -> changedValues(
+                            path + "/" + field.getKey(), field.getValue(), today.path(field.getKey()), changing));
         }
+        if (released.isArray() && today.isArray() && released.size() == today.size()) {
+            return IntStream.range(0, released.size())
+                    .boxed()
+                    .flatMap(i -> changedValues(path + "/" + i, released.path(i), today.path(i), changing));
+        }
+        return released.equals(today) ? Stream.of() : Stream.of(path + ": " + released + " is now " + today);
     }
 
     JsonNode json(String file) throws IOException {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +37,17 @@ class ReleasedHostFilesTest {
 
     private static final String STATE = "state";
 
+    /** Fields that depend on when and where a command runs, on the commands that were run after it, or on today's rules. */
+    private static final Map<String, List<String>> CHANGING = Map.of(
+            "backup-show",
+            List.of("evidence"),
+            "backup-verify",
+            List.of("seconds"),
+            "hosts-list",
+            List.of("address", "hostKeyKnown"),
+            "cluster-check",
+            List.of("findings"));
+
     private ReleasedFolder folder;
 
     @BeforeEach
@@ -52,24 +64,26 @@ class ReleasedHostFilesTest {
     }
 
     @Test
-    void everyCommandKeepsItsJsonFields() throws IOException {
+    void everyAnswerHasTheSameValues() throws IOException {
         List<String> lines = Files.readAllLines(folder.path().resolve("answers/commands"));
         assertThat(lines).hasSizeGreaterThan(10);
         for (String line : lines) {
             String[] nameAndCommand = line.split(" ", 2);
-            JsonNode released = folder.json("answers/" + nameAndCommand[0] + ".json");
-            JsonNode today = Json.mapper().readTree(folder.output(STATE, nameAndCommand[1] + " -o json"));
-            assertThat(ReleasedFolder.missingFields(released, today)).as(line).isEmpty();
-            for (String field : List.of("id", "state", "name")) {
-                assertThat(today.findValuesAsText(field)).as(line).containsAll(released.findValuesAsText(field));
-            }
+            JsonNode released = Json.mapper()
+                    .readTree(ReleasedFolder.ORIGINAL
+                            .resolve("answers/" + nameAndCommand[0] + ".json")
+                            .toFile());
+            JsonNode today = Json.mapper()
+                    .readTree(folder.output(STATE, nameAndCommand[1] + " -o json")
+                            .replace(folder.path().toString(), "/srv/released"));
+            ReleasedFolder.assertSameValues(line, released, today, CHANGING.getOrDefault(nameAndCommand[0], List.of()));
         }
     }
 
     @Test
     void theHostFilesOfTheBackupHaveTheirContent() throws IOException {
         Path files = folder.path().resolve("node1");
-        folder.output(STATE, "hosts restore --host node1 --to " + files);
+        folder.output(STATE, "hosts restore --host node1 --to-dir " + files);
         List<String> sums = Files.readAllLines(folder.path().resolve("node1.sha256"));
         assertThat(sums).hasSizeGreaterThan(30);
         for (String line : sums) {
@@ -85,7 +99,7 @@ class ReleasedHostFilesTest {
         JsonNode today = Json.mapper()
                 .readTree(folder.run(recovery + "/state", "recover status -o json")
                         .out());
-        assertThat(ReleasedFolder.missingFields(released, today)).isEmpty();
+        ReleasedFolder.assertSameValues(recovery, released, today, List.of());
         assertThat(today.findValuesAsText("state")).isNotEmpty().isEqualTo(released.findValuesAsText("state"));
         CliResult text = folder.run(recovery + "/state", "recover status");
         assertThat(text.out() + text.err()).contains(released.findValue("id").asText(), "recover resume");
@@ -126,7 +140,7 @@ class ReleasedHostFilesTest {
         assertThat(today).hasSize(released.size() + 1).startsWith(released.toArray(String[]::new));
         JsonNode before = Json.mapper().readTree(released.getFirst());
         JsonNode added = Json.mapper().readTree(today.getLast());
-        assertThat(ReleasedFolder.missingFields(before, added)).isEmpty();
+        assertThat(added.fieldNames()).toIterable().containsAll(before::fieldNames);
         assertThat(added.path("action")).isEqualTo(before.path("action"));
     }
 }

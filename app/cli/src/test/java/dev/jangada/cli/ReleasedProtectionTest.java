@@ -43,12 +43,14 @@ class ReleasedProtectionTest extends ReleasedSetup {
         useCheapKeys();
         for (String line : lines("answers/commands")) {
             String[] words = line.split(" ", 2);
-            var released = (ObjectNode) released("answers/" + words[0] + ".json");
-            // Audit records expire.
-            released.remove("removedEvidence");
-            assertThat(ReleasedUnattendedTest.changedValues("", released, json(words[1])))
-                    .as(line)
-                    .isEmpty();
+            JsonNode released = released("answers/" + words[0] + ".json");
+            JsonNode today = json(words[1]);
+            // Audit records expire. Format 2 of "backup forget" lists all reasons to keep a backup, under another name.
+            ReleasedFolder.assertSameValues(
+                    line, released, today, List.of("removedEvidence", "formatVersion", "reasons"));
+            for (int i = 0; i < released.path("kept").size(); i++) {
+                assertThat(today.at("/kept/" + i + "/keepReasons")).containsAll(released.at("/kept/" + i + "/reasons"));
+            }
         }
     }
 
@@ -134,10 +136,8 @@ class ReleasedProtectionTest extends ReleasedSetup {
 
         Files.delete(lag);
         JsonNode status = status();
-        assertThat(ReleasedUnattendedTest.changedValues("", released.at(row), status.at(row)))
-                .isEmpty();
-        assertThat(ReleasedUnattendedTest.changedValues("", released.path("holds"), status.path("holds")))
-                .isEmpty();
+        assertSameValues(released.at(row), status.at(row));
+        assertSameValues(released.path("holds"), status.path("holds"));
         assertThat(status.path("findings").findValuesAsText("code")).contains("objects-held", "volume-held");
 
         // The file counts only if it is newer than the audit record.

@@ -81,7 +81,7 @@ abstract class ReleasedSetup {
     }
 
     static void assertSameValues(JsonNode released, JsonNode today) {
-        assertThat(ReleasedUnattendedTest.changedValues("", released, today)).isEmpty();
+        ReleasedFolder.assertSameValues("answer", released, today, List.of());
     }
 
     void assertVolume(String pvc, String truth, String backup, String location) throws IOException {

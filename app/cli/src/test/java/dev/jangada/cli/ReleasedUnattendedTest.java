@@ -3,7 +3,6 @@ package dev.jangada.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.changes.ChangeFilter;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.files.PrivateFiles;
@@ -36,9 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -255,29 +252,10 @@ class ReleasedUnattendedTest {
 
     private static void assertSameValues(String answer, CliResult today) throws IOException {
         assertThat(today.out()).as(answer + ": " + today.err()).isNotBlank();
-        JsonNode released = folder.json("answers/" + answer + ".json");
-        for (String field : CHANGING.getOrDefault(answer, List.of())) {
-            while (released.findParent(field) instanceof ObjectNode parent) {
-                parent.remove(field);
-            }
-        }
-        assertThat(changedValues("", released, Json.mapper().readTree(today.out())))
-                .as(answer)
-                .isEmpty();
-    }
-
-    /** Today's answer may have further fields. */
-    static Stream<String> changedValues(String path, JsonNode released, JsonNode today) {
-        if (released.isObject() && today.isObject()) {
-            return released.propertyStream()
-                    .flatMap(field ->
-                            changedValues(path + "/" + field.getKey(), field.getValue(), today.path(field.getKey())));
-        }
-        if (released.isArray() && today.isArray() && released.size() == today.size()) {
-            return IntStream.range(0, released.size())
-                    .boxed()
-                    .flatMap(i -> changedValues(path + "/" + i, released.path(i), today.path(i)));
-        }
-        return released.equals(today) ? Stream.of() : Stream.of(path + ": " + released + " is now " + today);
+        ReleasedFolder.assertSameValues(
+                answer,
+                folder.json("answers/" + answer + ".json"),
+                Json.mapper().readTree(today.out()),
+                CHANGING.getOrDefault(answer, List.of()));
     }
 }

@@ -70,11 +70,6 @@ final class BackupCreateCommand implements Callable<Integer> {
     @Nullable
     private Boolean volumes;
 
-    @Option(names = "--no-volume-data", hidden = true)
-    void noVolumeData(boolean on) {
-        volumes = !on;
-    }
-
     @Option(names = "--new-cluster", descriptionKey = "backup.create.new-cluster")
     private boolean newCluster;
 

@@ -19,6 +19,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.cli.volumes.data.VolumeDataJson;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
+import dev.jangada.kube.model.Json;
 import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.holds.Holds;
 import dev.jangada.operations.maintenance.PruneRepository;
@@ -32,7 +33,6 @@ import dev.jangada.volumes.store.VolumeName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -227,36 +227,13 @@ final class BackupForgetCommand implements Callable<Integer> {
         return backup.isPart() ? line + "  " + jangada.terminal().text(BackupCommandMessage.HOLDS_PART) : line;
     }
 
-    /** Scripts compare the released field {@code reasons}, which has only the reasons of the first rank. */
-    private static List<KeepReason> mainReasons(List<KeepReason> all) {
-        int first = all.stream().mapToInt(BackupForgetCommand::rank).min().orElseThrow();
-        return all.stream().filter(reason -> rank(reason) == first).toList();
-    }
-
-    private static int rank(KeepReason reason) {
-        return switch (reason) {
-            case KeepReason.Safety.NO_RULE -> 0;
-            case KeepReason.Counted _, KeepReason.Within _, KeepReason.Tagged _ -> 1;
-            case KeepReason.Safety.MISDATED, KeepReason.Safety.LAST_VERIFIED -> 1;
-            case KeepReason.Safety.LAST_COMPLETE, KeepReason.Safety.LAST_AT_ALL -> 2;
-            case KeepReason.Pinned _, KeepReason.InUse _, KeepReason.Held _ -> 3;
-            case KeepReason.Safety.DOUBTFUL_CLOCK -> 4;
-            case KeepReason.Safety.LAST_WRITTEN -> 5;
-            case KeepReason.LastStart _ -> 6;
-            case KeepReason.Safety.LAST_MOMENT -> 7;
-            case KeepReason.Safety _, KeepReason.Volume _ -> 8;
-        };
-    }
-
     private void json(ForgetBackups forget) throws IOException {
         RetentionPlan plan = forget.backups();
         VolumeRemoval volumes = forget.volumes();
-        ObjectNode json = BackupJson.document().put("dryRun", dryRun.isOn());
+        ObjectNode json = Json.object().put("formatVersion", 2).put("dryRun", dryRun.isOn());
         var kept = json.putArray("kept");
         for (RetentionPlan.Kept each : plan.kept()) {
             ObjectNode entry = kept.addObject().put("id", each.backup().id());
-            var reasons = entry.putArray("reasons");
-            mainReasons(each.reasons()).forEach(reason -> reasons.add(reason.in(Locale.ENGLISH)));
             BackupJson.addReasons(entry, each.reasons());
         }
         var removed = json.putArray("removed");

@@ -12,28 +12,14 @@ import picocli.CommandLine.TypeConversionException;
  */
 public final class DryRunOption {
 
-    /** The documented spelling. */
     public static final String NAME = "--dry-run";
 
     @Option(names = NAME, converter = Strategy.class, descriptionKey = "dry-run")
     private boolean dryRun;
 
-    @Option(names = "--plan", hidden = true)
-    private boolean plan;
-
-    @Option(
-            names = {"--print", "--preview"},
-            hidden = true)
-    private boolean print;
-
     /** Whether the command must only show what it would do. */
     public boolean isOn() {
-        return dryRun || plan || print;
-    }
-
-    /** Whether it was spelled {@code --plan}, after which scripts apply a restore by its ID, as after {@code restore plan}. */
-    public boolean keepsPlan() {
-        return plan && !dryRun;
+        return dryRun;
     }
 
     /** Reads the value in {@code --dry-run=VALUE}, which can also be one of kubectl's. */

@@ -56,11 +56,6 @@ final class HostsRestoreCommand implements Callable<Integer> {
     @Nullable
     private Path to;
 
-    @Option(names = "--to", paramLabel = "DIR", hidden = true)
-    void to(Path directory) {
-        to = directory;
-    }
-
     @Option(names = "--force", descriptionKey = "restore.insist")
     private boolean force;
 

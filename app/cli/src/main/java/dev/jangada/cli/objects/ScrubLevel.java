@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** The values of {@code --scrub}: none, default and portable. The first release called the default "guide", which is still accepted. */
+/** The values of {@code --scrub}: none, default and portable. */
 final class ScrubLevel implements ITypeConverter<Level>, Iterable<String> {
 
     private static final String DEFAULT = "default";
@@ -23,7 +23,7 @@ final class ScrubLevel implements ITypeConverter<Level>, Iterable<String> {
     public Level convert(String value) {
         return switch (value.toLowerCase(Locale.ROOT)) {
             case "none" -> Level.NONE;
-            case DEFAULT, "guide" -> Level.GUIDE;
+            case DEFAULT -> Level.GUIDE;
             case "portable" -> Level.PORTABLE;
             default -> throw new TypeConversionException(value);
         };

@@ -27,11 +27,6 @@ final class RecoverRunCommand implements Callable<Integer> {
     @Option(names = "--rehearsal", descriptionKey = "recover.rehearse")
     private boolean isRehearsal;
 
-    @Option(names = "--rehearse", hidden = true)
-    void rehearse(boolean on) {
-        isRehearsal = on;
-    }
-
     @Mixin
     private DryRunOption dryRun = new DryRunOption();
 

@@ -30,7 +30,7 @@ abstract class EarlierRestoreCommand implements Callable<Integer> {
 
     /** Applies the new restore, or only shows it. */
     final int finish(RestoreRun run) throws IOException {
-        return dryRun.isOn() ? run.preview(apply.output, dryRun) : run.apply(apply, false);
+        return dryRun.isOn() ? run.preview(apply.output) : run.apply(apply, false);
     }
 
     /** The folder of the earlier restore. Refuses options of {@code jangada restore} before the name of this command. */

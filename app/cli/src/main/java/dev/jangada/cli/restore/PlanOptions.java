@@ -49,11 +49,6 @@ final class PlanOptions {
     @Option(names = "--no-volumes", descriptionKey = "restore.no-volume-data")
     boolean noVolumeData;
 
-    @Option(names = "--no-volume-data", hidden = true)
-    void noVolumeData(boolean on) {
-        noVolumeData = on;
-    }
-
     @Option(names = "--force-conflicts", descriptionKey = "restore.force-conflicts")
     private boolean forceConflicts;
 
@@ -88,12 +83,6 @@ final class PlanOptions {
 
     @Option(names = "--drop-finalizers", descriptionKey = "restore.drop-finalizers")
     private boolean dropFinalizers;
-
-    @Option(names = "--suspend-cronjobs", hidden = true)
-    private boolean suspendCronJobs;
-
-    @Option(names = "--scale-to-zero", hidden = true)
-    private boolean scaleToZero;
 
     /** Null if the user has not chosen: a rehearsal is then stopped. */
     @Option(names = "--stopped", negatable = true, descriptionKey = "restore.stopped")
@@ -165,8 +154,6 @@ final class PlanOptions {
         flags.put(RestoreFlag.KEEP_SERVICE_ADDRESSES, keepServiceAddresses);
         flags.put(RestoreFlag.MANAGED_FIELDS, managedFields);
         flags.put(RestoreFlag.DROP_FINALIZERS, dropFinalizers);
-        flags.put(RestoreFlag.SUSPEND_CRON_JOBS, suspendCronJobs);
-        flags.put(RestoreFlag.SCALE_TO_ZERO, scaleToZero);
         flags.put(RestoreFlag.IGNORE_WEBHOOKS, ignoreWebhooks);
         flags.put(RestoreFlag.STOPPED, Boolean.TRUE.equals(stopped));
         flags.put(RestoreFlag.FORCE, force);

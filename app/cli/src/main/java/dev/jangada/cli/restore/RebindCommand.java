@@ -28,7 +28,7 @@ public final class RebindCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (RestoreRun rebinding = RestoreRun.rebind(jangada, apply.cluster().orElse(SourceName.Live.CURRENT))) {
-            return dryRun.isOn() ? rebinding.preview(apply.output, dryRun) : rebinding.apply(apply, false);
+            return dryRun.isOn() ? rebinding.preview(apply.output) : rebinding.apply(apply, false);
         }
     }
 }

@@ -52,11 +52,6 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--rehearsal", descriptionKey = "restore.rehearsal")
     private boolean rehearsal;
 
-    @Option(names = "--rehearse", hidden = true)
-    void rehearse(boolean on) {
-        rehearsal = on;
-    }
-
     @Mixin
     private BackupAccessOptions repository;
 
@@ -99,7 +94,7 @@ public final class RestoreCommand implements Callable<Integer> {
             throw new UnmatchedArgumentException(spec.commandLine(), words);
         }
         try (RestoreRun restore = planFile == null ? planned() : opened(planFile)) {
-            return dryRun.isOn() ? restore.preview(apply.output, dryRun) : restore.apply(apply, rehearsal);
+            return dryRun.isOn() ? restore.preview(apply.output) : restore.apply(apply, rehearsal);
         }
     }
 
@@ -133,7 +128,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 .filter(mixin -> !NOT_IN_A_PLAN.contains(mixin.getKey()))
                 .flatMap(mixin -> mixin.getValue().options().stream())
                 .map(OptionSpec::longestName);
-        Stream.concat(Stream.of("--from", "--plan", "--namespace", "--force"), chosen)
+        Stream.concat(Stream.of("--from", "--namespace", "--force"), chosen)
                 .filter(option -> option.equals("--namespace")
                         ? !jangada.globals().namespaces().isEmpty()
                         : spec.commandLine().getParseResult().hasMatchedOption(option))

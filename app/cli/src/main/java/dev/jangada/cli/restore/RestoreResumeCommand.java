@@ -24,11 +24,6 @@ final class RestoreResumeCommand implements Callable<Integer> {
     @Option(names = "--rehearsal", descriptionKey = "restore.rehearsal")
     private boolean rehearsal;
 
-    @Option(names = "--rehearse", hidden = true)
-    void rehearse(boolean on) {
-        rehearsal = on;
-    }
-
     @Mixin
     private BackupAccessOptions repository;
 

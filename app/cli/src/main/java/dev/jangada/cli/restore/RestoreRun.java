@@ -3,7 +3,6 @@ package dev.jangada.cli.restore;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.CommandMessage;
-import dev.jangada.cli.common.DryRunOption;
 import dev.jangada.cli.common.FailureReport;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.Progress;
@@ -237,10 +236,7 @@ record RestoreRun(
      *
      * @return the exit code
      */
-    int preview(RestoreOutput.Options options, DryRunOption dryRun) throws IOException {
-        if (dryRun.keepsPlan()) {
-            return showPlan(options, Optional.empty());
-        }
+    int preview(RestoreOutput.Options options) throws IOException {
         try {
             int code = show(options);
             jangada.terminal().flush();

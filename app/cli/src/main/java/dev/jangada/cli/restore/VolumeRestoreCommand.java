@@ -185,7 +185,7 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
     private int run(Cluster cluster, PlannedRestore planned) throws IOException {
         try (var run = new RestoreRun(
                 jangada, cluster, planned, List.of(), FollowUpCommand.of(jangada, repository.access()))) {
-            return dryRun.isOn() ? run.preview(apply.output, dryRun) : run.apply(apply, false);
+            return dryRun.isOn() ? run.preview(apply.output) : run.apply(apply, false);
         }
     }
 

@@ -45,7 +45,7 @@ class EtcdThroughHostsTest {
         assertThat(fixture.must("etcd", "verify", saved.toString())).contains("intact");
 
         String before = state(hosts);
-        assertThat(fixture.must("recover", "run", "--rehearse", "--inventory", inventory))
+        assertThat(fixture.must("recover", "run", "--rehearsal", "--inventory", inventory))
                 .contains("No host was changed", "data for 3 members");
         assertThat(state(hosts)).isEqualTo(before);
         assertThat(fixture.must("backup", "evidence")).contains("1 test restore");

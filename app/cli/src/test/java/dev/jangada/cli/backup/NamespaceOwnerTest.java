@@ -172,8 +172,7 @@ final class NamespaceOwnerTest {
         run(0, "backup create");
         kubectl("-n shop delete secret/db configmap/db");
         List<Path> before = files();
-        for (String spelling :
-                List.of("--dry-run", "--dry-run=client", "--dry-run=server", "--dry-run=true", "--preview")) {
+        for (String spelling : List.of("--dry-run", "--dry-run=client", "--dry-run=server", "--dry-run=true")) {
             assertThat(run(0, "restore " + spelling + " secret db --from backup:latest --yes")
                             .out())
                     .contains("1 created");
@@ -181,7 +180,7 @@ final class NamespaceOwnerTest {
         run(2, "restore secret/db --from backup:latest --yes --dry-run=maybe");
         assertThat(run(0, asAdministrator("backup create --dry-run")).out())
                 .contains("all objects, no etcd snapshot, no host files and no volume data");
-        run(0, "backup forget --keep-last 1 --plan --yes");
+        run(0, "backup forget --keep-last 1 --dry-run --yes");
         run(0, "backup prune --dry-run=server --yes");
         assertThat(files()).isEqualTo(before);
         assertThat(run(0, "restore list").out()).doesNotContain("backup:");

@@ -353,7 +353,7 @@ final class ClusterLifeTest {
     @Test
     @Order(9)
     void aResetShowsWhatIsLostAndWantsABackupAndTheName() throws IOException {
-        CliResult plan = done("reset --plan");
+        CliResult plan = done("reset --dry-run");
         assertThat(plan.out())
                 .contains("2 hosts", "deployment: 1", "\nNamespaces: shop\n", "  /etc/nginx (node1, node2)");
         assertThat(cluster("reset --yes").err()).contains("--without-backup");

@@ -128,7 +128,8 @@ class ForgetTest {
                 .readTree(forget("--keep-within-daily", "1d12h", "--dry-run", "-o", "json")
                         .out());
         assertThat(within.path("removed")).isEmpty();
-        assertThat(within.path("kept").get(0).path("reasons").get(0).asText()).isEqualTo("daily, within 1d12h");
+        assertThat(within.path("kept").get(0).path("keepReasons").get(0).asText())
+                .isEqualTo("daily, within 1d12h");
     }
 
     @Test

@@ -176,7 +176,7 @@ class UserFleetTest {
         assertThat(fleet.names()).containsExactly("prod", "test");
         for (String command : new String[] {
             "backup create",
-            "schedule install --print",
+            "schedule install --dry-run",
             "config check",
             "repository info",
             "notify test",
@@ -193,7 +193,7 @@ class UserFleetTest {
 
     @Test
     void theUnitsNameTheirCluster() {
-        assertThat(said("schedule install --print --program /bin/true"))
+        assertThat(said("schedule install --dry-run --program /bin/true"))
                 .contains(fleet.directory().toString(), "--cluster");
     }
 

@@ -246,11 +246,11 @@ final class HostsRestoreTest {
     @Test
     void filesComeToThisMachineIfAHostOrTheWorkstationIsLost() throws IOException {
         Path copy = folder.resolve("node1-files");
-        assertThat(backup.must("hosts", "restore", "--host", "node1", "--to", copy.toString(), "/etc/kubernetes"))
+        assertThat(backup.must("hosts", "restore", "--host", "node1", "--to-dir", copy.toString(), "/etc/kubernetes"))
                 .contains("contain secrets");
         assertThat(copy.resolve("etc/kubernetes/ssl/jangada.key")).hasContent("the key of the jangada");
         Path lost = folder.resolve("inventory");
-        backup.must("hosts", "restore", "--workstation", "--to", lost.toString());
+        backup.must("hosts", "restore", "--workstation", "--to-dir", lost.toString());
         assertThat(backup.must(
                         "hosts",
                         "list",

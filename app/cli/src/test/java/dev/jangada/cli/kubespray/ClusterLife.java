@@ -3,6 +3,8 @@ package dev.jangada.cli.kubespray;
 import static dev.jangada.cli.kubespray.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.cli.backup.BackupFixture;
 import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.kubespray.KubesprayLab;
 import java.io.IOException;
@@ -77,6 +79,10 @@ final class ClusterLife implements Scenario {
                 .map(line -> line.replaceFirst(".* (https://)?[^/]+(/\\S+)$", "$2")
                         .replaceFirst("^(.*):", "/v2$1/manifests/"))
                 .toList();
+        JsonNode json = BackupFixture.json(admin.jangada("cluster", "downloads", "-o", "json"));
+        assertThat(List.of("/files/0/source", "/images/0/source", "/images/0/location"))
+                .as("the fields that the manual uses")
+                .allMatch(field -> json.at(field).isTextual());
         // The requests of Jangada's own check come from Python-urllib.
         String requests =
                 "grep -v -e /apt/ -e sha256: -e Python-urllib /var/log/mirror.log | awk '$9 == 200 {print $7}' | sort -u";

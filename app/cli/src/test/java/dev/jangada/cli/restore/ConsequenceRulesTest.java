@@ -142,7 +142,7 @@ class ConsequenceRulesTest {
                         "scaling to zero keeps PVCs",
                         workload("StatefulSet", "db:1", "replicas: 1, " + DELETES_PVCS),
                         twoReplicas,
-                        REPLACE + " --scale-to-zero",
+                        REPLACE + " --stopped",
                         "stopped web",
                         "pods-stop web 2 → 0"),
                 rule(
@@ -175,12 +175,6 @@ class ConsequenceRulesTest {
                         workload("StatefulSet", "db:1", "replicas: 2, updateStrategy: {rollingUpdate: {partition: 2}}"),
                         REPLACE,
                         "rollout-continues web"),
-                rule(
-                        "the old options do not stop Jobs",
-                        workload("Job", "job:1", "parallelism: 1"),
-                        workload("Job", "job:1", "parallelism: 1").replace("name: web", "name: other"),
-                        "--scale-to-zero --suspend-cronjobs",
-                        "job-runs web"),
                 rule(
                         "a CronJob is resumed",
                         cronJob("schedule: '@daily'"),

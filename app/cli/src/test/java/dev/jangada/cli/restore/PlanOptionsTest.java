@@ -27,8 +27,6 @@ class PlanOptionsTest {
                 "--keep-service-addresses",
                 "--no-managed-fields",
                 "--drop-finalizers",
-                "--suspend-cronjobs",
-                "--scale-to-zero",
                 "--ignore-webhooks",
                 "--stopped",
                 "--existing merge --force-conflicts"

@@ -110,7 +110,7 @@ final class RandomScenario {
                         "--existing replace",
                         "--existing recreate")
                 + pick("", " --prune")
-                + pick("", "", "", " --stopped", " --scale-to-zero");
+                + pick("", "", "", " --stopped", " --stopped");
         return List.of(options.split(" ", -1));
     }
 }

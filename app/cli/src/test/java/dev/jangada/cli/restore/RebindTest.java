@@ -89,7 +89,7 @@ class RebindTest {
     @Order(1)
     void aPlanShowsWhatFitsAndWhatDoesNotAndChangesNothing() {
         Map<String, String> before = versions();
-        CliResult plan = rebind("--plan");
+        CliResult plan = rebind("--dry-run");
         assertThat(plan.code()).as(plan.err()).isZero();
         assertThat(plan.out())
                 .contains("~ PersistentVolume pv-orders", "~ PersistentVolume pv-stock")
@@ -99,10 +99,10 @@ class RebindTest {
                 .contains("! PersistentVolume pv-web-new: there is no PVC shop/nobody")
                 .contains("0 created, 2 changed, 0 deleted")
                 .doesNotContain("pv-alive");
-        assertThat(plan.err()).contains("Nothing was changed. To apply this plan: jangada restore resume ");
+        assertThat(plan.err()).contains("This was a dry run: nothing was changed.");
         assertThat(versions()).isEqualTo(before);
 
-        CliResult portuguese = rebind("--plan", "--lang=pt-BR");
+        CliResult portuguese = rebind("--dry-run", "--lang=pt-BR");
         assertThat(portuguese.code()).isZero();
         assertThat(portuguese.out())
                 .contains("~ PersistentVolume pv-orders")
@@ -110,7 +110,7 @@ class RebindTest {
                 .doesNotContain("the claim", "Planned result: ");
         assertThat(portuguese.err()).contains("Nada foi alterado");
 
-        JsonNode json = tree(rebind("--plan", "-o", "json"));
+        JsonNode json = tree(rebind("--dry-run", "-o", "json"));
         assertThat(json.at("/plan/counts/change").asInt()).isEqualTo(2);
         assertThat(json.at("/plan/counts/cannot").asInt()).isEqualTo(3);
         assertThat(versions()).isEqualTo(before);
@@ -158,7 +158,7 @@ class RebindTest {
         assertThat(again.out())
                 .contains("Nothing to restore: 3 objects cannot be restored", "pv-mail")
                 .doesNotContain("pv-orders");
-        assertThat(rebind("--plan").code()).isEqualTo(3);
+        assertThat(rebind("--dry-run").code()).isEqualTo(3);
         assertThat(rebind("--lang=pt-BR").out()).contains("Nada a restaurar");
         for (String name : List.of("pv-mail", "pv-web", "pv-web-new")) {
             api.delete(VOLUMES + "/" + name);

@@ -82,9 +82,7 @@ class RestoreTest {
         assertThat(restore("plan", "--from", dump, "--save", file.toString()).code())
                 .as("the file is there")
                 .isEqualTo(5);
-        assertThat(restore("--from", dump, "--plan", "--yes").out()).contains("Planned result: ");
-        assertThat(restore("--plan-file", file.toString(), "--plan", "--yes").code())
-                .isEqualTo(2);
+        assertThat(restore("--from", dump, "--dry-run", "--yes").out()).contains("Planned result: ");
 
         CliResult diff = CliResult.jangada(target.kubeconfig(), "diff", "dump:" + dump("empty"), "live");
         assertThat(diff.code()).as(diff.out()).isZero();

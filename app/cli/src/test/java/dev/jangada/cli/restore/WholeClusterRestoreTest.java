@@ -169,7 +169,7 @@ class WholeClusterRestoreTest {
                     () -> released(target) == stale,
                     () -> new LabException(released(target) + " volumes are released, not " + stale));
 
-            CliResult plan = jangada("volumes", "rebind", "--plan", kubeconfig(target));
+            CliResult plan = jangada("volumes", "rebind", "--dry-run", kubeconfig(target));
             assertThat(plan.code()).as(plan.err()).isZero();
             assertThat(plan.out()).contains(stale + " changed");
             assertThat(released(target)).isEqualTo(stale);

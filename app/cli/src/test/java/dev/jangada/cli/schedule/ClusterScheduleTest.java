@@ -31,7 +31,7 @@ class ClusterScheduleTest {
 
     private static void refused(Path settings, String... more) {
         CliResult ran = CliResult.jangada(Stream.concat(
-                        Stream.of("schedule", "install", "--user", "--print", "--config", settings.toString()),
+                        Stream.of("schedule", "install", "--user", "--dry-run", "--config", settings.toString()),
                         Stream.of(more))
                 .toArray(String[]::new));
         assertThat(ran.code()).as(ran.err()).isEqualTo(2);
@@ -60,7 +60,7 @@ class ClusterScheduleTest {
                 "schedule",
                 "install",
                 "--system",
-                "--print",
+                "--dry-run",
                 "--program",
                 "/opt/jangada",
                 "--config",
@@ -76,11 +76,11 @@ class ClusterScheduleTest {
                 folder.resolve("jangada.yaml"),
                 "{cluster: {name: c, etcd: {endpoints: ['http://127.0.0.1:1']}}, repository: {url: r}}");
 
-        CliResult both = install(settings, "--print", "--continuous");
+        CliResult both = install(settings, "--dry-run", "--continuous");
 
         assertThat(both.code()).as(both.err()).isZero();
         assertThat(both.out())
-                .startsWith(install(settings, "--print").out())
+                .startsWith(install(settings, "--dry-run").out())
                 .contains(
                         "# jangada-record@c.service\n",
                         "\"backup\" \"record\"\n",
@@ -94,7 +94,7 @@ class ClusterScheduleTest {
         Path settings = Files.writeString(folder.resolve("jangada.yaml"), "{cluster: {name: c}, repository: {url: r}}");
 
         assertThat(List.of(
-                        install(settings, "--print", "--continuous"),
+                        install(settings, "--dry-run", "--continuous"),
                         CliResult.jangada("backup", "record", "--config", settings.toString())))
                 .allSatisfy(ran -> {
                     assertThat(ran.code()).isEqualTo(2);

@@ -234,7 +234,8 @@ class ScheduleTest {
     @Test
     void theUnitsAndTheLineForCronAreShown() throws Exception {
         RepositoryFixture planted = RepositoryFixture.in(folder, "schedule:\n  calendar: Mon..Fri 02:30\n");
-        CliResult units = schedule(planted, "install", "--print", "--system", "--program", "/opt/jangada/bin/jangada");
+        CliResult units =
+                schedule(planted, "install", "--dry-run", "--system", "--program", "/opt/jangada/bin/jangada");
         assertThat(units.code()).as(units.err()).isZero();
         assertThat(units.err()).as("one night of the year has none").contains("Mon..Fri 02:30 does not exist");
         assertThat(units.out())
@@ -266,14 +267,14 @@ class ScheduleTest {
         assertThat(cron.out())
                 .endsWith(" --lang en --kubeconfig " + Path.of("admin.conf").toAbsolutePath()
                         + " --context prod --namespace shop schedule run\n");
-        CliResult both = schedule(planted, "install", "--print", "--user", "--system", "--program", "/opt/jangada");
+        CliResult both = schedule(planted, "install", "--dry-run", "--user", "--system", "--program", "/opt/jangada");
         assertThat(both.code()).isEqualTo(2);
         assertThat(both.err()).contains("cannot be combined");
     }
 
     @Test
     void withoutSettingsThereIsNothingToSchedule() {
-        CliResult ran = jangada("schedule", "install", "--print");
+        CliResult ran = jangada("schedule", "install", "--dry-run");
         assertThat(ran.code()).isEqualTo(2);
         assertThat(ran.err()).contains("cluster.name");
     }

@@ -49,7 +49,7 @@ class ShellVariablesTest {
                 "schedule",
                 "install",
                 "--user",
-                "--print",
+                "--dry-run",
                 "--program",
                 "/opt/jangada",
                 "--config",

@@ -328,8 +328,7 @@ public final class Moments {
                 LocalizedMessage.of(MomentMessage.NEWEST),
                 "");
         return new Problem(
-                // Released: the exit code for a revision that a named backup does not have.
-                only.isPresent() && position instanceof Long ? ExitCode.FAILED : ExitCode.USAGE,
+                ExitCode.USAGE,
                 whyNotCovered(position),
                 asked,
                 nearest.size() + (offersNow ? 1 : 0),

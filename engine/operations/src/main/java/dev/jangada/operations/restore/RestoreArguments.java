@@ -34,7 +34,7 @@ public final class RestoreArguments {
         options.flags().stream()
                 .filter(choice -> choice != RestoreFlag.MANAGED_FIELDS && choice != RestoreFlag.VOLUME_DATA)
                 .sorted()
-                .map(RestoreArguments::option)
+                .map(choice -> "--" + choice.code())
                 .forEach(arguments::add);
         if (!options.flags().contains(RestoreFlag.MANAGED_FIELDS)) {
             arguments.add("--no-managed-fields");
@@ -47,10 +47,6 @@ public final class RestoreArguments {
             arguments.add("--resource-modifiers");
         }
         return arguments;
-    }
-
-    private static String option(RestoreFlag choice) {
-        return choice == RestoreFlag.SUSPEND_CRON_JOBS ? "--suspend-cronjobs" : "--" + choice.code();
     }
 
     private static void mapping(List<String> arguments, String option, Map<String, String> mapping) {

@@ -76,7 +76,7 @@ class RestoreNotesTest {
                         "--from=backup:latest",
                         "--path=media",
                         "--path=media/logo.png",
-                        "--plan")
+                        "--dry-run")
                 .out();
         assertThat(plan)
                 .contains(" " + StoredVolumes.LOGO.length + " B ", "Only these paths")
