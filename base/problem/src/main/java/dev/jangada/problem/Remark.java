@@ -2,6 +2,8 @@ package dev.jangada.problem;
 
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,23 @@ public record Remark(String code, String english, String portuguese, Nature natu
     /** The message of a problem. */
     public static Remark of(Problem problem) {
         return new Remark(problem.code(), problem.in(Locale.ENGLISH), problem.in(PORTUGUESE), problem.nature());
+    }
+
+    /** A text that is stored in only one language, which both fields then have. */
+    public static Remark untranslated(String code, String text) {
+        return new Remark(code, text, text);
+    }
+
+    /** Reads the fields that {@link #write} has stored. */
+    public static Remark read(UnaryOperator<String> field) {
+        return new Remark(field.apply("code"), field.apply("en"), field.apply("pt-BR"));
+    }
+
+    /** Stores this remark as fields with a name and a value. */
+    public void write(BiConsumer<String, String> field) {
+        field.accept("code", code);
+        field.accept("en", english);
+        field.accept("pt-BR", portuguese);
     }
 
     /** This text as an argument of another message. */

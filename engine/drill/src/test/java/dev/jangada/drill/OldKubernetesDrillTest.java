@@ -2,8 +2,8 @@ package dev.jangada.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.format.Backup;
-import dev.jangada.drill.report.CheckResult;
 import dev.jangada.drill.report.DrillReport;
 import dev.jangada.drill.report.Verdict;
 import dev.jangada.lab.ControlPlane;
@@ -52,10 +52,10 @@ final class OldKubernetesDrillTest {
             try (Drill drill = lab.drill(backup, DrillLab.place("kube-apiserver-1.17"))) {
                 DrillReport report = drill.report();
                 assertThat(report.verdict()).as("%s", report).isEqualTo(Verdict.PASSED);
-                assertThat(DrillTest.codes(report, CheckResult.State.NOT_CHECKED))
+                assertThat(DrillTest.codes(report, DrillRecord.State.NOT_CHECKED))
                         .as("%s", report)
                         .containsExactly("etcd-flags", "flags-changed", "workloads");
-                assertThat(DrillTest.codes(report, CheckResult.State.PASSED)).contains("stored-tokens-valid");
+                assertThat(DrillTest.codes(report, DrillRecord.State.PASSED)).contains("stored-tokens-valid");
                 assertThat(report.counts().equal())
                         .isEqualTo(lab.backups().manifest(backup).objects());
             }
@@ -63,13 +63,13 @@ final class OldKubernetesDrillTest {
             lab.node().write(FakeControlPlaneNode.PKI + "/sa.key", other.traditionalKeyPem());
             lab.node().write(FakeControlPlaneNode.PKI + "/sa.pub", other.publicKeyPem());
             try (Drill drill = lab.drill(lab.backup(), DrillLab.place("kube-apiserver-1.17"))) {
-                assertThat(DrillTest.codes(drill.report(), CheckResult.State.FAILED))
+                assertThat(DrillTest.codes(drill.report(), DrillRecord.State.FAILED))
                         .containsExactly("stored-tokens-invalid");
             }
             var _ = cluster.kubectl("create", "configmap", "restored").orFail();
             try (Drill drill = lab.drill(lab.backup(false, true), DrillLab.place("kube-apiserver-1.17"))) {
                 assertThat(drill.report().verdict()).as("%s", drill.report()).isEqualTo(Verdict.PASSED);
-                assertThat(DrillTest.codes(drill.report(), CheckResult.State.PASSED))
+                assertThat(DrillTest.codes(drill.report(), DrillRecord.State.PASSED))
                         .contains("restored-equal");
             }
         }

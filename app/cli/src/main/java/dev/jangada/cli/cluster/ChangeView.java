@@ -1,7 +1,6 @@
 package dev.jangada.cli.cluster;
 
 import dev.jangada.backup.format.Backup;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.backup.verify.VerifyOptions;
 import dev.jangada.cli.backup.CreateView;
 import dev.jangada.cli.common.Confirmation;
@@ -27,6 +26,7 @@ import dev.jangada.operations.change.ChangeListener;
 import dev.jangada.operations.change.HealthReport;
 import dev.jangada.operations.change.Sweep;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Severity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -80,7 +80,7 @@ final class ClusterCheckCommand implements Callable<Integer> {
         PlannedCluster cluster = read.planned();
         List<Finding> found = CheckInventory.run(read, installed(read.cluster()), connect);
         List<Finding> findings = ignored.apply(found).stream()
-                .sorted(Comparator.comparing(Finding::severity))
+                .sorted(Comparator.comparing(Finding::severity).reversed())
                 .toList();
         if (output.isJson()) {
             json(cluster, findings);

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.cli.terminal.Colour;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.drill.upgrade.Difference;
-import dev.jangada.drill.upgrade.Severity;
 import dev.jangada.drill.upgrade.UpgradeReport;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.Message;
+import dev.jangada.problem.Severity;
 import java.util.List;
 import java.util.Locale;
 
@@ -22,7 +22,7 @@ final class UpgradeOutput {
 
     /** Prints the verdict, then the differences by severity, then what was not checked. */
     static void print(Terminal terminal, UpgradeReport report) {
-        int blockers = report.differences(Severity.BLOCKER).size();
+        int blockers = report.differences(Severity.ERROR).size();
         int warnings = report.differences(Severity.WARNING).size();
         switch (report.verdict()) {
             case PASSED ->
@@ -41,7 +41,7 @@ final class UpgradeOutput {
             terminal.say(DrillCommandMessage.UPGRADE_OBJECTS, report.to(), report.objects());
         }
         report.etcd().ifPresent(version -> terminal.say(DrillCommandMessage.UPGRADE_ETCD, version));
-        list(terminal, DrillCommandMessage.UPGRADE_BLOCKERS, texts(terminal, report, Severity.BLOCKER));
+        list(terminal, DrillCommandMessage.UPGRADE_BLOCKERS, texts(terminal, report, Severity.ERROR));
         list(
                 terminal,
                 DrillCommandMessage.UPGRADE_STOPPED,
@@ -96,7 +96,11 @@ final class UpgradeOutput {
         for (Difference each : report.differences()) {
             ObjectNode entry = differences
                     .addObject()
-                    .put("severity", each.severity().code())
+                    .put(
+                            "severity",
+                            each.severity() == Severity.ERROR
+                                    ? "blocker"
+                                    : each.severity().word())
                     .put("code", each.message().code())
                     .put("subject", each.subject())
                     .put("message", each.message().in(Locale.ENGLISH))

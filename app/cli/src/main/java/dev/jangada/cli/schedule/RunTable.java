@@ -51,7 +51,7 @@ final class RunTable {
         return result.warnings().stream()
                 .map(warning -> List.of(
                         terminal.text(ScheduleCommandMessage.STEP_WARNING),
-                        Terminal.printable(warning.sentence().replace('\n', ' '))));
+                        Terminal.printable(warning.english().replace('\n', ' '))));
     }
 
     private static String fact(Terminal terminal, StepResult result) {
@@ -62,7 +62,7 @@ final class RunTable {
         return outcome
                 + numbers(terminal, result)
                 + result.failure()
-                        .map(failure -> ": " + Terminal.printable(failure.sentence()))
+                        .map(failure -> ": " + Terminal.printable(failure.english()))
                         .orElse("");
     }
 

@@ -4,7 +4,6 @@ import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.protection.State;
 import dev.jangada.backup.status.ClusterStatus;
-import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.cli.common.CommandRunner;
 import dev.jangada.cli.common.GlobalOptions;
 import dev.jangada.cli.common.Jangada;
@@ -25,6 +24,7 @@ import dev.jangada.operations.setup.SheetKeys;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Severity;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -211,7 +211,7 @@ final class FirstRun {
     private boolean report(ClusterStatus status, boolean hasGaps, Runnable beforeVerdict) {
         var text = new PlanText(terminal, plan);
         status.findings().stream()
-                .filter(finding -> finding.severity() != StatusFinding.Severity.NOTE)
+                .filter(finding -> finding.severity() != Severity.NOTE)
                 .forEach(finding -> text.note(finding.sentence().localized()));
         failed.forEach(command -> warnings.add(LocalizedMessage.of(SetupCommandMessage.STEP_FAILED, command)));
         warnings.forEach(text::note);

@@ -13,6 +13,7 @@ import dev.jangada.hosts.facts.EtcdRunner;
 import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.facts.HostService;
 import dev.jangada.hosts.facts.StaticPod;
+import dev.jangada.problem.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,7 +48,7 @@ final class HostText {
             return List.of();
         }
         Set<String> unwell = findings.stream()
-                .filter(finding -> finding.severity() != StatusFinding.Severity.NOTE)
+                .filter(finding -> finding.severity() != Severity.NOTE)
                 .flatMap(finding -> finding.host().stream())
                 .collect(Collectors.toSet());
         var table = new TextTable(TEXTS, GAP);

@@ -87,7 +87,7 @@ final class StatusJson {
         ArrayNode findings = json.putArray("findings");
         status.findings().forEach(finding -> {
             ObjectNode one = findings.addObject()
-                    .put("severity", finding.severity().name().toLowerCase(Locale.ROOT))
+                    .put("severity", finding.severityWord())
                     .put("area", finding.area().name().toLowerCase(Locale.ROOT))
                     .put("code", finding.sentence().code())
                     .put("sentence", withOptions.apply(finding.sentence().in(Locale.ENGLISH)))

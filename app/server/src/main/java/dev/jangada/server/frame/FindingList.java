@@ -50,9 +50,8 @@ public final class FindingList {
             return Mark.UNKNOWN;
         }
         return switch (finding.severity()) {
-            case DOWN -> Mark.BAD;
-            case DEGRADED ->
-                finding.isIncident() && finding.area() == StatusFinding.Area.BACKUPS ? Mark.BAD : Mark.WARN;
+            case ERROR -> Mark.BAD;
+            case WARNING -> finding.isIncident() && finding.area() == StatusFinding.Area.BACKUPS ? Mark.BAD : Mark.WARN;
             case NOTE -> finding.isIncident() ? Mark.WARN : Mark.UNKNOWN;
         };
     }

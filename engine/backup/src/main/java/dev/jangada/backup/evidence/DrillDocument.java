@@ -55,7 +55,7 @@ final class DrillDocument {
     }
 
     private static void put(ObjectNode json, Remark text) {
-        json.put("code", text.code()).put("en", text.english()).put("pt-BR", text.portuguese());
+        text.write(json::put);
     }
 
     /**
@@ -120,9 +120,6 @@ final class DrillDocument {
     }
 
     private static Remark text(JsonNode json) {
-        return new Remark(
-                json.path("code").asText(),
-                json.path("en").asText(),
-                json.path("pt-BR").asText());
+        return Remark.read(field -> json.path(field).asText());
     }
 }

@@ -4,6 +4,7 @@ import dev.jangada.files.UserEnvironment;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,12 +52,8 @@ public record FailureCommand(List<String> words, Duration timeout) {
                 "JANGADA_STEP", failure.step().word(),
                 "JANGADA_OUTCOME", failure.outcome().word(),
                 "JANGADA_EXIT_CODE", String.valueOf(failure.exitCode().code()),
-                "JANGADA_CODE",
-                        failure.failure().map(StepResult.StoredMessage::code).orElse(""),
-                "JANGADA_REASON",
-                        failure.failure()
-                                .map(StepResult.StoredMessage::sentence)
-                                .orElse(""),
+                "JANGADA_CODE", failure.failure().map(Remark::code).orElse(""),
+                "JANGADA_REASON", failure.failure().map(Remark::english).orElse(""),
                 "JANGADA_STATUS_FILE", statusFile.toString());
     }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -135,8 +136,8 @@ public record RunStatusFile(Path path) {
         return json;
     }
 
-    private static ObjectNode json(StepResult.StoredMessage said) {
-        return JSON.createObjectNode().put("code", said.code()).put("sentence", said.sentence());
+    private static ObjectNode json(Remark said) {
+        return JSON.createObjectNode().put("code", said.code()).put("sentence", said.english());
     }
 
     /**
@@ -194,7 +195,7 @@ public record RunStatusFile(Path path) {
 
     private static StepResult result(JsonNode json) throws IOException {
         JsonNode failure = json.path("failure");
-        var warnings = new ArrayList<StepResult.StoredMessage>();
+        var warnings = new ArrayList<Remark>();
         json.path("warnings").forEach(warning -> warnings.add(said(warning)));
         int exitCode = json.path("exitCode").asInt(-1);
         return new StepResult(
@@ -208,8 +209,8 @@ public record RunStatusFile(Path path) {
                 numbers(json.path("numbers")));
     }
 
-    private static StepResult.StoredMessage said(JsonNode json) {
-        return new StepResult.StoredMessage(
+    private static Remark said(JsonNode json) {
+        return Remark.untranslated(
                 json.path("code").asText(), json.path("sentence").asText());
     }
 

@@ -1,6 +1,7 @@
 package dev.jangada.backup.schedule;
 
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Remark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Optional;
  * @param begun when it began
  * @param took how long it took
  * @param exitCode the exit code that the step would have as a single command
- * @param failure why it failed or was skipped
+ * @param failure why it failed or was skipped, in the language of the run; an internal error has the code {@code bug}
  * @param warnings warnings for the user; they do not change the outcome
  * @param numbers what was counted, by name in English
  */
@@ -24,8 +25,8 @@ public record StepResult(
         Instant begun,
         Duration took,
         ExitCode exitCode,
-        Optional<StoredMessage> failure,
-        List<StoredMessage> warnings,
+        Optional<Remark> failure,
+        List<Remark> warnings,
         Map<String, Long> numbers) {
 
     public StepResult {
@@ -58,12 +59,4 @@ public record StepResult(
             return Optional.empty();
         }
     }
-
-    /**
-     * A stored message of a failure or a warning.
-     *
-     * @param code the stable code of the message, for scripts; {@code bug} for an internal error
-     * @param sentence the text, in the language of the run
-     */
-    public record StoredMessage(String code, String sentence) {}
 }

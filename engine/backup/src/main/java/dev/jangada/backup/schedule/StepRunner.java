@@ -1,9 +1,9 @@
 package dev.jangada.backup.schedule;
 
 import dev.jangada.backup.schedule.StepResult.Outcome;
-import dev.jangada.backup.schedule.StepResult.StoredMessage;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.lock.Locks;
 import java.time.Clock;
 import java.time.Duration;
@@ -196,7 +196,7 @@ public record StepRunner(
                     begun,
                     since(begun),
                     ExitCode.FAILED,
-                    Optional.of(new StoredMessage("bug", bug.toString())),
+                    Optional.of(Remark.untranslated("bug", bug.toString())),
                     List.of(),
                     Map.of());
         }
@@ -231,8 +231,8 @@ public record StepRunner(
         return Duration.between(begun, clock.instant());
     }
 
-    private StoredMessage told(Problem problem) {
-        return new StoredMessage(problem.code(), problem.in(locale));
+    private Remark told(Problem problem) {
+        return Remark.untranslated(problem.code(), problem.in(locale));
     }
 
     private StepResult skipped(Step step, Instant now, ScheduleMessage why) {

@@ -5,6 +5,7 @@ import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.schedule.Headroom;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.procedure.HostConnections;
+import dev.jangada.problem.Severity;
 import dev.jangada.repository.Repository;
 import java.time.Clock;
 import java.time.Instant;
@@ -129,8 +130,7 @@ public record ClusterStatus(
     public boolean isUnknown() {
         return verdict() == OverallStatus.DEGRADED
                 && (api.filter(seen -> !seen.isKnown()).isPresent()
-                        || findings.stream()
-                                .allMatch(one -> one.severity() == StatusFinding.Severity.NOTE || one.isUnknown()));
+                        || findings.stream().allMatch(one -> one.severity() == Severity.NOTE || one.isUnknown()));
     }
 
     /** The most serious finding about something that was lost or left half done. */

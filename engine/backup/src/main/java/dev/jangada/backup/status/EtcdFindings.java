@@ -1,12 +1,12 @@
 package dev.jangada.backup.status;
 
 import dev.jangada.backup.status.EtcdStatus.EtcdMember;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.etcd.client.Alarm;
 import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.client.Member;
 import dev.jangada.etcd.client.MemberStatus;
 import dev.jangada.hosts.facts.HostFacts;
+import dev.jangada.problem.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

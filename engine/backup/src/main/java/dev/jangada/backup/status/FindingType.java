@@ -12,8 +12,8 @@ import static dev.jangada.backup.status.StatusFinding.Area.RESTORES;
 
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.status.StatusFinding.Area;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.notify.Topic;
+import dev.jangada.problem.Severity;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -291,11 +291,11 @@ public enum FindingType {
     }
 
     private static Meaning degraded(Area area) {
-        return new Meaning(Severity.DEGRADED, area);
+        return new Meaning(Severity.WARNING, area);
     }
 
     private static Meaning down(Area area) {
-        return new Meaning(Severity.DOWN, area);
+        return new Meaning(Severity.ERROR, area);
     }
 
     private record Meaning(

@@ -28,8 +28,8 @@ public enum OverallStatus {
         for (StatusFinding finding : findings) {
             OverallStatus verdict = switch (finding.severity()) {
                 case NOTE -> OK;
-                case DEGRADED -> DEGRADED;
-                case DOWN -> DOWN;
+                case WARNING -> DEGRADED;
+                case ERROR -> DOWN;
             };
             worst = verdict.compareTo(worst) > 0 ? verdict : worst;
         }

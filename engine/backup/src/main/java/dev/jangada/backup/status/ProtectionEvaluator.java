@@ -18,6 +18,7 @@ import dev.jangada.hosts.facts.RancherInstallation.Store;
 import dev.jangada.kube.model.Platform;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.SelectionJson;
+import dev.jangada.problem.Severity;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -109,7 +110,7 @@ record ProtectionEvaluator(
         List<StatusFinding> findings = status.findings().stream()
                 .filter(finding -> finding.type().layer().equals(Optional.of(row.layer())))
                 // A note about a layer that is off is only information.
-                .filter(finding -> row.state() != State.OFF || finding.severity() != StatusFinding.Severity.NOTE)
+                .filter(finding -> row.state() != State.OFF || finding.severity() != Severity.NOTE)
                 .toList();
         if (!findings.isEmpty()) {
             return row.with(findings.stream().allMatch(StatusFinding::isUnknown) ? State.UNKNOWN : State.FAILING);

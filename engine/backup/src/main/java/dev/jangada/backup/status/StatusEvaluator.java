@@ -464,7 +464,7 @@ final class StatusEvaluator {
                 .ifPresent(run -> run.firstFailure()
                         .filter(step -> step.step() != Step.CREATE)
                         .flatMap(StepResult::failure)
-                        .ifPresent(why -> add(FindingType.RUN_NOT_WELL, seconds(run.begun()), why.sentence())));
+                        .ifPresent(why -> add(FindingType.RUN_NOT_WELL, seconds(run.begun()), why.localized())));
     }
 
     /** Reports the Pods that a killed volume backup has left between their hooks. */
@@ -529,11 +529,11 @@ final class StatusEvaluator {
     private void run(RunStatus run) {
         run.firstFailure()
                 .flatMap(StepResult::failure)
-                .ifPresent(why -> add(FindingType.RUN_NOT_WELL, seconds(run.begun()), why.sentence()));
+                .ifPresent(why -> add(FindingType.RUN_NOT_WELL, seconds(run.begun()), why.localized()));
         run.steps().stream()
                 .filter(_ -> !order.isTooOld(run.ended(), now))
                 .flatMap(step -> step.warnings().stream())
-                .forEach(warning -> add(FindingType.RUN_WARNED, seconds(run.begun()), warning.sentence()));
+                .forEach(warning -> add(FindingType.RUN_WARNED, seconds(run.begun()), warning.localized()));
     }
 
     private String next(String... words) {

@@ -2,6 +2,7 @@ package dev.jangada.backup.status;
 
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Severity;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,20 @@ public record StatusFinding(
     /** The stable name in JSON and metrics. */
     public String code() {
         return sentence.code();
+    }
+
+    /** The severity in JSON and metrics: "degraded" if something needs attention, "down" if the cluster cannot be worked with. */
+    public String severityWord() {
+        return word(severity);
+    }
+
+    /** See {@link #severityWord}. */
+    public static String word(Severity severity) {
+        return switch (severity) {
+            case NOTE -> "note";
+            case WARNING -> "degraded";
+            case ERROR -> "down";
+        };
     }
 
     /** The affected part. */
@@ -65,21 +80,6 @@ public record StatusFinding(
     /** The same finding, as a note if it is harmless. */
     StatusFinding noteIf(boolean isHarmless) {
         return isHarmless ? new StatusFinding(type, Severity.NOTE, host, sentence, next) : this;
-    }
-
-    /** How serious a finding is. */
-    public enum Severity {
-        /** For information; the exit code stays 0. */
-        NOTE,
-        /** Something needs attention, or could not be checked. */
-        DEGRADED,
-        /** The cluster cannot be worked with. */
-        DOWN;
-
-        /** The word in JSON and metrics. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
     }
 
     /** The affected part. */

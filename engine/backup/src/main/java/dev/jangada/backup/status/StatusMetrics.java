@@ -30,7 +30,7 @@ public final class StatusMetrics {
         out.gauge("jangada_status_findings", "How many findings of a kind jangada status has.");
         status.findings().stream()
                 .collect(Collectors.groupingBy(
-                        finding -> List.of(finding.severity().word(), finding.code()),
+                        finding -> List.of(finding.severityWord(), finding.code()),
                         LinkedHashMap::new,
                         Collectors.counting()))
                 .forEach((labels, count) -> out.sample(count, "severity", labels.getFirst(), "code", labels.getLast()));

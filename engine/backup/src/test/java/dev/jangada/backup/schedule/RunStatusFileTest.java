@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.backup.schedule.StepResult.Outcome;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -58,8 +59,8 @@ class RunStatusFileTest {
                         quiet.exitCode(),
                         quiet.failure(),
                         List.of(
-                                new StepResult.StoredMessage("lock-left", "A \"lock\"."),
-                                new StepResult.StoredMessage("without-api", "Ação.")),
+                                Remark.untranslated("lock-left", "A \"lock\"."),
+                                Remark.untranslated("without-api", "Ação.")),
                         quiet.numbers()));
         var file = new RunStatusFile(directory.resolve("s.json"));
         file.write(status);

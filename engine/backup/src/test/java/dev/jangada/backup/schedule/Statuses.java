@@ -1,8 +1,8 @@
 package dev.jangada.backup.schedule;
 
 import dev.jangada.backup.schedule.StepResult.Outcome;
-import dev.jangada.backup.schedule.StepResult.StoredMessage;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Remark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +31,7 @@ final class Statuses {
                 Duration.ofMillis(12_345),
                 code,
                 said
-                        ? Optional.of(new StoredMessage("some-code", "Why \"" + step + "\" is so.\n100 % of it."))
+                        ? Optional.of(Remark.untranslated("some-code", "Why \"" + step + "\" is so.\n100 % of it."))
                         : Optional.empty(),
                 List.of(),
                 step == Step.CREATE && outcome != Outcome.FAILED

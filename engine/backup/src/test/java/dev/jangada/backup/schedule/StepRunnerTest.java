@@ -9,6 +9,7 @@ import dev.jangada.backup.schedule.StepRunner.Due;
 import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.messages.RepositoryMessage;
 import java.time.Clock;
 import java.time.Duration;
@@ -84,10 +85,9 @@ class StepRunnerTest {
         assertThat(done).containsExactly(Step.CREATE, Step.VERIFY);
         assertThat(outcomes(status)).containsExactly(Outcome.OK, Outcome.FAILED, Outcome.SKIPPED, Outcome.SKIPPED);
         assertThat(status.exitCode()).isEqualTo(ExitCode.CORRUPT);
-        StepResult.StoredMessage failure =
-                status.firstFailure().orElseThrow().failure().orElseThrow();
+        Remark failure = status.firstFailure().orElseThrow().failure().orElseThrow();
         assertThat(failure.code()).isEqualTo("not-installed");
-        assertThat(failure.sentence()).contains("não está instalado");
+        assertThat(failure.english()).contains("não está instalado");
     }
 
     @Test
@@ -114,8 +114,8 @@ class StepRunnerTest {
         assertThat(created.failure()).isEmpty();
         assertThat(created.warnings())
                 .singleElement()
-                .returns("not-installed", StepResult.StoredMessage::code)
-                .satisfies(warning -> assertThat(warning.sentence()).contains("não está instalado"));
+                .returns("not-installed", Remark::code)
+                .satisfies(warning -> assertThat(warning.english()).contains("não está instalado"));
     }
 
     @Test
@@ -231,7 +231,7 @@ class StepRunnerTest {
         assertThat(outcomes(status)).containsExactly(Outcome.OK, Outcome.SKIPPED, Outcome.SKIPPED);
         assertThat(status.exitCode()).isEqualTo(ExitCode.DONE);
         assertThat(status.lastOk()).containsOnlyKeys(Step.CREATE);
-        assertThat(status.steps().getLast().failure().orElseThrow().sentence()).contains("ana@raft (PID 7)");
+        assertThat(status.steps().getLast().failure().orElseThrow().english()).contains("ana@raft (PID 7)");
         assertThat(outcomes(run(Optional.empty(), work(Step.CREATE, Due.ALWAYS, busy), good(Step.FORGET))))
                 .containsExactly(Outcome.FAILED, Outcome.SKIPPED);
     }

@@ -206,11 +206,11 @@ class ClusterStatusTest {
         });
         assertThat(status.verdict()).isEqualTo(OverallStatus.DOWN);
         assertThat(status.findings())
-                .extracting(
-                        finding -> finding.severity() + " " + finding.sentence().getMessage())
-                .anyMatch(text -> text.startsWith("DOWN etcd has no quorum"))
+                .extracting(finding ->
+                        finding.severityWord() + " " + finding.sentence().getMessage())
+                .anyMatch(text -> text.startsWith("down etcd has no quorum"))
                 .anyMatch(text -> text.startsWith(
-                        "DEGRADED It is unknown whether the API server is up. No response within 5 s."));
+                        "degraded It is unknown whether the API server is up. No response within 5 s."));
         assertThat(status.etcd().orElseThrow().members()).hasSize(1);
     }
 

@@ -82,17 +82,17 @@ class DrillStatusTest {
         Backup old = backup(20);
         Backup broken = backup(10);
         drill(broken, Verdict.FAILED, 10);
-        assertThat(codes()).containsExactly("DEGRADED drill-failed");
+        assertThat(codes()).containsExactly("degraded drill-failed");
         assertThat(findings().getFirst().isIncident()).isTrue();
         assertThat(findings().getFirst().sentence().in(Locale.of("pt", "BR"))).contains(REASON.portuguese());
 
         drill(old, Verdict.PASSED, 9);
         drill(broken, Verdict.NOT_RUN, 8);
-        assertThat(codes()).as("neither says anything about the failure").containsExactly("DEGRADED drill-failed");
+        assertThat(codes()).as("neither says anything about the failure").containsExactly("degraded drill-failed");
         assertThat(metrics()).contains("jangada_drill_failed{cluster=\"production\"} 1");
 
         drill(backup(5), Verdict.PASSED, 5);
-        assertThat(codes()).containsExactly("NOTE older-drill-failed");
+        assertThat(codes()).containsExactly("note older-drill-failed");
         assertThat(metrics()).contains("jangada_drill_failed{cluster=\"production\"} 0");
 
         drill(broken, Verdict.PASSED, 4);
@@ -106,11 +106,11 @@ class DrillStatusTest {
         drill(broken, Verdict.PASSED, 9);
         Backup newer = backup(8);
         drill(newer, Verdict.PASSED, 8);
-        assertThat(codes()).containsExactly("DEGRADED drill-failed");
+        assertThat(codes()).containsExactly("degraded drill-failed");
         assertThat(history().decidingFor(broken)).contains(failure);
 
         drill(newer, Verdict.PASSED, 7, "command");
-        assertThat(codes()).containsExactly("NOTE older-drill-failed");
+        assertThat(codes()).containsExactly("note older-drill-failed");
 
         EvidenceEntry passed = drill(broken, Verdict.PASSED, 6, "command");
         drill(broken, Verdict.NOT_RUN, 5);
@@ -123,11 +123,11 @@ class DrillStatusTest {
     void aDrillOfObjectsClearsOnlyTheFailureOfAnother() {
         drill(backup(12), Verdict.FAILED, 12, "control-plane");
         drill(backup(11), Verdict.PASSED, 11, "control-plane");
-        assertThat(codes()).containsExactly("NOTE older-drill-failed");
+        assertThat(codes()).containsExactly("note older-drill-failed");
 
         drill(backup(10), Verdict.FAILED, 10);
         drill(backup(9), Verdict.PASSED, 9, "control-plane");
-        assertThat(codes()).contains("DEGRADED drill-failed");
+        assertThat(codes()).contains("degraded drill-failed");
     }
 
     private DrillHistory history() {
@@ -139,7 +139,7 @@ class DrillStatusTest {
         Backup old = backup(20);
         drill(backup(7), Verdict.PASSED, 7);
         drill(old, Verdict.FAILED, 0);
-        assertThat(codes()).containsExactly("NOTE older-drill-failed");
+        assertThat(codes()).containsExactly("note older-drill-failed");
         repository.forget(List.of(old.id()));
         assertThat(codes()).isEmpty();
     }
@@ -148,11 +148,11 @@ class DrillStatusTest {
     void aDrillThatCouldNotRunIsNeitherDamageNorATest() {
         Backup backup = backup(20);
         maxAge = Optional.of(Duration.ofDays(15));
-        assertThat(codes()).containsExactly("NOTE no-drill");
+        assertThat(codes()).containsExactly("note no-drill");
         drill(backup, Verdict.NOT_RUN, 14);
-        assertThat(codes()).containsExactly("NOTE drill-not-run");
+        assertThat(codes()).containsExactly("note drill-not-run");
         drill(backup, Verdict.NOT_RUN, 16);
-        assertThat(codes()).containsExactly("NOTE drill-not-run", "DEGRADED drill-too-old");
+        assertThat(codes()).containsExactly("note drill-not-run", "degraded drill-too-old");
         assertThat(status().restores().rehearsed()).isEmpty();
         assertThat(status().verifications().failed()).isEmpty();
         assertThat(metrics()).contains("jangada_drill_last_passed_timestamp_seconds{cluster=\"production\"} 0\n");
@@ -193,7 +193,7 @@ class DrillStatusTest {
         assertThat(codes()).isEmpty();
 
         maxAge = Optional.of(Duration.ofDays(15));
-        assertThat(codes()).containsExactly("NOTE workloads-not-checked");
+        assertThat(codes()).containsExactly("note workloads-not-checked");
         assertThat(findings().getFirst().type().alarm()).isPresent();
         assertThat(findings().getFirst().sentence().in(Locale.ENGLISH)).contains("shop/db.pod");
 
@@ -206,7 +206,7 @@ class DrillStatusTest {
         drillWorkload(backup(-300), -300, DrilledWorkload.State.PASSED);
         drillWorkload(backup(1), 1, DrilledWorkload.State.FAILED);
 
-        assertThat(codes()).containsExactly("DEGRADED drill-failed");
+        assertThat(codes()).containsExactly("degraded drill-failed");
         assertThat(status().drills().workloads().failed()).containsExactly("shop/db.pod");
     }
 
@@ -262,7 +262,8 @@ class DrillStatusTest {
 
     private List<String> codes() {
         return findings().stream()
-                .map(finding -> finding.severity() + " " + finding.sentence().code())
+                .map(finding ->
+                        finding.severityWord() + " " + finding.sentence().code())
                 .toList();
     }
 

@@ -37,7 +37,8 @@ class EtcdCheckTest {
 
     private static List<String> codes(List<StatusFinding> findings) {
         return findings.stream()
-                .map(finding -> finding.severity() + " " + finding.sentence().code())
+                .map(finding ->
+                        finding.severityWord() + " " + finding.sentence().code())
                 .toList();
     }
 
@@ -62,7 +63,7 @@ class EtcdCheckTest {
                     .extracting(member -> member.endpoint().toString())
                     .containsExactly(empty.endpoints());
             assertThat(status.members()).extracting(EtcdMember::label).containsExactly("m1", "m2");
-            assertThat(codes(EtcdFindings.of(status, List.of()))).containsExactly("DOWN etcd-two-clusters");
+            assertThat(codes(EtcdFindings.of(status, List.of()))).containsExactly("down etcd-two-clusters");
         }
     }
 
@@ -130,18 +131,18 @@ class EtcdCheckTest {
                     () -> etcd.etcdctl("put", "a", "x".repeat(120_000)).stderr().contains("space exceeded"),
                     () -> new IllegalStateException("etcd does not reach its quota"));
             List<StatusFinding> full = EtcdFindings.of(check(TIMEOUT, etcd.endpoints()), List.of());
-            assertThat(codes(full)).containsExactly("DOWN etcd-nospace");
+            assertThat(codes(full)).containsExactly("down etcd-nospace");
             assertThat(full.getFirst().sentence()).hasMessageContaining("member m1");
             followAdvice(etcd, full.getFirst());
             etcd.etcdctl("put", "a", "b").orFail();
 
             etcd.member(0).pause();
             assertThat(codes(EtcdFindings.of(check(Duration.ofSeconds(1), etcd.endpoints()), List.of())))
-                    .containsExactly("DEGRADED etcd-unknown");
+                    .containsExactly("degraded etcd-unknown");
             etcd.member(0).kill();
             EtcdStatus stopped = check(TIMEOUT, etcd.endpoints());
-            assertThat(codes(EtcdFindings.of(stopped, List.of()))).containsExactly("DOWN etcd-down");
-            assertThat(codes(EtcdFindings.ofEvents(stopped))).containsExactly("DOWN events-etcd-down");
+            assertThat(codes(EtcdFindings.of(stopped, List.of()))).containsExactly("down etcd-down");
+            assertThat(codes(EtcdFindings.ofEvents(stopped))).containsExactly("down events-etcd-down");
         }
     }
 }

@@ -45,7 +45,8 @@ class EtcdFindingsTest {
         return EtcdFindings.of(
                         new EtcdStatus(List.of(members), List.of(), List.of(), 3, comparison, List.of()), List.of())
                 .stream()
-                .map(finding -> finding.severity() + " " + finding.sentence().getMessage())
+                .map(finding ->
+                        finding.severityWord() + " " + finding.sentence().getMessage())
                 .toList();
     }
 
@@ -56,14 +57,14 @@ class EtcdFindingsTest {
                 .isEmpty();
         assertThat(sentences(Optional.empty(), leader, member(2, 80_000, 1000, 900)))
                 .containsExactly(
-                        "DEGRADED etcd member etcd2 is 10,000 log entries behind. Check its disk and network.");
+                        "degraded etcd member etcd2 is 10,000 log entries behind. Check its disk and network.");
     }
 
     @Test
     void aDatabaseThatIsMostlyEmpty() {
         assertThat(sentences(Optional.empty(), member(1, 1, 900L << 20, 200L << 20)))
                 .containsExactly(
-                        "NOTE The database of etcd member etcd1 is fragmented: 700 of 900 MiB are unused. To free that space one"
+                        "note The database of etcd member etcd1 is fragmented: 700 of 900 MiB are unused. To free that space one"
                                 + " member at a time, run: etcdctl defrag --cluster --command-timeout=5m");
     }
 
@@ -77,7 +78,7 @@ class EtcdFindingsTest {
         assertThat(different).containsExactly(endpoint(1));
         assertThat(sentences(Optional.of(new DataComparison(3, different)), member(1, 1, 1, 1)))
                 .containsExactly(
-                        "DEGRADED At revision 3, etcd member etcd1 has different data than the others. Create a backup, and"
+                        "degraded At revision 3, etcd member etcd1 has different data than the others. Create a backup, and"
                                 + " then run: jangada recover plan");
     }
 }

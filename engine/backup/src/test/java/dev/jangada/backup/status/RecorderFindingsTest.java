@@ -21,7 +21,8 @@ final class RecorderFindingsTest {
         var status = new RecorderStatus(
                 new Point("t", 7, STORED), Optional.empty(), gaps, withoutBackup, Optional.empty(), List.of(), false);
         return RecorderFindings.of(status, STORED.plus(age), words -> String.join(" ", words)).stream()
-                .map(finding -> finding.severity() + " " + finding.sentence().code())
+                .map(finding ->
+                        finding.severityWord() + " " + finding.sentence().code())
                 .toList();
     }
 
@@ -29,15 +30,15 @@ final class RecorderFindingsTest {
     void aSilentRecorderStaysBehind() {
         assertThat(codes(Duration.ofSeconds(70), List.of(), Optional.empty())).isEmpty();
         assertThat(codes(Duration.ofMinutes(3), List.of(), Optional.empty()))
-                .containsExactly("DEGRADED recorder-behind");
-        assertThat(codes(Duration.ofDays(4), List.of(), Optional.empty())).containsExactly("DEGRADED recorder-behind");
+                .containsExactly("degraded recorder-behind");
+        assertThat(codes(Duration.ofDays(4), List.of(), Optional.empty())).containsExactly("degraded recorder-behind");
     }
 
     @Test
     void changesThatEndInTheFutureDoNotProveThatTheRecorderRuns() {
         assertThat(codes(Duration.ofMinutes(-5), List.of(), Optional.empty())).isEmpty();
         assertThat(codes(Duration.ofDays(-20), List.of(), Optional.empty()))
-                .containsExactly("DEGRADED recorder-behind");
+                .containsExactly("degraded recorder-behind");
     }
 
     @Test
@@ -45,7 +46,7 @@ final class RecorderFindingsTest {
         assertThat(codes(Duration.ZERO, List.of(), Optional.of(STORED.minusSeconds(60))))
                 .isEmpty();
         assertThat(codes(Duration.ZERO, List.of(), Optional.of(STORED.minusSeconds(3600))))
-                .containsExactly("DEGRADED recorder-without-backup");
+                .containsExactly("degraded recorder-without-backup");
     }
 
     @Test
@@ -54,6 +55,6 @@ final class RecorderFindingsTest {
         var recent = new RecorderStatus.Gap(STORED.minusSeconds(900), STORED.minusSeconds(60), "compacted");
 
         assertThat(codes(Duration.ZERO, List.of(old), Optional.empty())).isEmpty();
-        assertThat(codes(Duration.ZERO, List.of(old, recent), Optional.empty())).containsExactly("NOTE recorder-gaps");
+        assertThat(codes(Duration.ZERO, List.of(old, recent), Optional.empty())).containsExactly("note recorder-gaps");
     }
 }

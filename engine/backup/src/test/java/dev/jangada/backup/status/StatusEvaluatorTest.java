@@ -17,7 +17,6 @@ import dev.jangada.backup.schedule.RunStatusFile;
 import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.schedule.StepResult.Outcome;
-import dev.jangada.backup.schedule.StepResult.StoredMessage;
 import dev.jangada.etcd.client.Alarm;
 import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.client.MemberStatus;
@@ -25,6 +24,7 @@ import dev.jangada.etcd.client.ResponseHeader;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.PrintedTime;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.Snapshot;
@@ -75,15 +75,16 @@ class StatusEvaluatorTest {
 
     private static List<String> codes(StatusEvaluator findings) {
         return findings.worstFirst().stream()
-                .map(finding -> finding.severity() + " " + finding.sentence().code())
+                .map(finding ->
+                        finding.severityWord() + " " + finding.sentence().code())
                 .toList();
     }
 
     @Test
     void nodes() {
         assertThat(codes(nodes(3, List.of()))).isEmpty();
-        assertThat(codes(nodes(3, List.of("b")))).containsExactly("DEGRADED nodes-not-ready");
-        assertThat(codes(nodes(2, List.of("a", "b")))).containsExactly("DOWN no-node-ready");
+        assertThat(codes(nodes(3, List.of("b")))).containsExactly("degraded nodes-not-ready");
+        assertThat(codes(nodes(2, List.of("a", "b")))).containsExactly("down no-node-ready");
         StatusEvaluator many = nodes(9, List.of("a", "b", "c", "d", "e", "f", "g"));
         assertThat(many.worstFirst().getFirst().sentence()).hasMessage("7 of 9 nodes are not ready: a, b, c, d, e ….");
     }
@@ -108,12 +109,12 @@ class StatusEvaluatorTest {
     @Test
     void etcdNearItsQuotaAndWithAlarms() {
         assertThat(codes(etcd(1L << 30))).isEmpty();
-        assertThat(codes(etcd(1_900L << 20))).containsExactly("NOTE etcd-near-usual-quota");
+        assertThat(codes(etcd(1_900L << 20))).containsExactly("note etcd-near-usual-quota");
         quota = OptionalLong.of(8L << 30);
         assertThat(codes(etcd(1_900L << 20))).isEmpty();
         StatusEvaluator near = etcd(7L << 30, new Alarm(255, Alarm.Kind.NOSPACE), new Alarm(1, Alarm.Kind.UNKNOWN));
-        assertThat(codes(near)).containsExactly("DOWN etcd-nospace", "DEGRADED etcd-alarm");
-        assertThat(codes(etcd(7L << 30))).containsExactly("DEGRADED etcd-near-quota");
+        assertThat(codes(near)).containsExactly("down etcd-nospace", "degraded etcd-alarm");
+        assertThat(codes(etcd(7L << 30))).containsExactly("degraded etcd-near-quota");
         assertThat(near.worstFirst().getFirst().sentence()).hasMessageContaining("member ff");
     }
 
@@ -163,26 +164,26 @@ class StatusEvaluatorTest {
     @Test
     void backupsThatAreTooOldOrNotProven(@TempDir Path directory) {
         try (Repository repository = PlainRepository.init(directory)) {
-            assertThat(codes(backups(repository))).containsExactly("DEGRADED no-backup");
+            assertThat(codes(backups(repository))).containsExactly("degraded no-backup");
             assertThat(backups(repository).worstFirst().getFirst().sentence())
                     .hasMessageEndingWith(" To create one: jangada backup create -r here");
             backup(repository, NOW.minus(Duration.ofHours(27)), "complete");
             assertThat(codes(backups(repository)))
-                    .containsExactly("DEGRADED backup-too-old", "DEGRADED never-verified");
+                    .containsExactly("degraded backup-too-old", "degraded never-verified");
             Backup good = backup(repository, NOW.minus(Duration.ofHours(3)), "complete");
             verify(repository, good, Verdict.OK);
             assertThat(codes(backups(repository))).isEmpty();
             backup(repository, NOW.minus(Duration.ofHours(1)), "incomplete");
-            assertThat(codes(backups(repository))).containsExactly("NOTE newest-incomplete");
+            assertThat(codes(backups(repository))).containsExactly("note newest-incomplete");
             verify(repository, good, Verdict.FAILED);
             assertThat(codes(backups(repository)))
                     .containsExactly(
-                            "DEGRADED verification-failed", "DEGRADED never-verified", "NOTE newest-incomplete");
+                            "degraded verification-failed", "degraded never-verified", "note newest-incomplete");
             verifiedMaxAge = Optional.empty();
             Backup newer = backup(repository, NOW.minus(Duration.ofMinutes(30)), "complete");
             assertThat(codes(backups(repository)))
                     .as("a newer backup may share the damaged data")
-                    .containsExactly("DEGRADED verification-failed");
+                    .containsExactly("degraded verification-failed");
             assertThat(backups(repository).worstFirst().getFirst().sentence())
                     .hasMessageContaining(good.id().brief())
                     .hasMessageEndingWith("jangada backup verify " + newer.id().brief() + " -r here");
@@ -204,7 +205,7 @@ class StatusEvaluatorTest {
             byte[] bytes = Files.readAllBytes(document);
             document.toFile().setWritable(true);
             Files.write(document, Arrays.copyOf(bytes, bytes.length / 2));
-            assertThat(codes(backups(repository))).containsExactly("DEGRADED snapshots-damaged");
+            assertThat(codes(backups(repository))).containsExactly("degraded snapshots-damaged");
             assertThat(backups(repository).worstFirst().getFirst().sentence())
                     .hasMessageStartingWith("1 snapshot file in the repository is damaged ("
                             + newest.id().brief() + "), so");
@@ -220,10 +221,10 @@ class StatusEvaluatorTest {
             // The repository was written long after the fixed time of this test.
             assertThat(codes(backups(repository)))
                     .containsExactly(
-                            "DEGRADED clock-behind",
-                            "DEGRADED backups-misdated",
-                            "DEGRADED backup-too-old",
-                            "DEGRADED verified-too-old");
+                            "degraded clock-behind",
+                            "degraded backups-misdated",
+                            "degraded backup-too-old",
+                            "degraded verified-too-old");
             assertThat(backups(repository).worstFirst().get(1).sentence())
                     .hasMessageContainingAll(
                             "is dated " + printed("2099-01-01T00:00:00Z"),
@@ -247,7 +248,7 @@ class StatusEvaluatorTest {
                     Optional.empty());
             assertThat(codes(lastMade(run, repository))).isEmpty();
             repository.forget(List.of(made.id()));
-            assertThat(codes(lastMade(run, repository))).containsExactly("DEGRADED last-made-missing");
+            assertThat(codes(lastMade(run, repository))).containsExactly("degraded last-made-missing");
             backup(repository, NOW.minus(Duration.ofHours(1)), "complete");
             assertThat(codes(lastMade(run, repository))).as("another machine's").isEmpty();
         }
@@ -266,7 +267,7 @@ class StatusEvaluatorTest {
                 Optional.of("uid"),
                 Optional.of("https://x"));
 
-        assertThat(codes(findings)).containsOnly("DEGRADED restore-interrupted");
+        assertThat(codes(findings)).containsOnly("degraded restore-interrupted");
         assertThat(findings.worstFirst())
                 .extracting(finding -> finding.next().orElseThrow())
                 .containsExactly(
@@ -282,7 +283,7 @@ class StatusEvaluatorTest {
         findings.backups(
                 BackupStatus.unreadable(new Problem(ExitCode.FAILED, RepositoryMessage.REPOSITORY_GONE, "/mnt"), NOW));
 
-        assertThat(codes(findings)).containsExactly("DEGRADED repository-unreadable", "DEGRADED repository-unknown");
+        assertThat(codes(findings)).containsExactly("degraded repository-unreadable", "degraded repository-unknown");
         assertThat(findings.worstFirst()).extracting(StatusFinding::isIncident).containsExactly(true, false);
         assertThat(findings.worstFirst()).extracting(StatusFinding::isUnknown).containsExactly(false, true);
     }
@@ -306,17 +307,17 @@ class StatusEvaluatorTest {
         Files.createDirectories(RunStatusFile.folder(directory));
         file.write(run(NOW.minus(Duration.ofHours(10))));
         assertThat(runs(directory).worstFirst())
-                .extracting(
-                        finding -> finding.severity() + " " + finding.sentence().getMessage())
+                .extracting(finding ->
+                        finding.severityWord() + " " + finding.sentence().getMessage())
                 .containsExactly(
-                        "DEGRADED The last scheduled run (" + printed("2026-11-28T02:00:00Z")
+                        "degraded The last scheduled run (" + printed("2026-11-28T02:00:00Z")
                                 + ") had errors: No room.",
-                        "NOTE The last scheduled run on this machine (" + printed("2026-11-28T02:00:00Z")
+                        "note The last scheduled run on this machine (" + printed("2026-11-28T02:00:00Z")
                                 + ") had a warning: No API.");
         file.write(run(NOW.minus(Duration.ofHours(30))));
         assertThat(codes(runs(directory)))
                 .as("a warning expires, a failure does not")
-                .containsExactly("DEGRADED run-not-well", "NOTE runs-stopped");
+                .containsExactly("degraded run-not-well", "note runs-stopped");
     }
 
     @Test
@@ -324,7 +325,7 @@ class StatusEvaluatorTest {
         RunStatusFile file = RunStatusFile.in(directory, "production");
         Files.createDirectories(RunStatusFile.folder(directory));
         Files.writeString(file.path(), "{");
-        assertThat(codes(runs(directory))).containsExactly("NOTE runs-unknown");
+        assertThat(codes(runs(directory))).containsExactly("note runs-unknown");
     }
 
     private StatusEvaluator runs(Path state) {
@@ -361,17 +362,16 @@ class StatusEvaluatorTest {
                                 Step.CREATE,
                                 Outcome.OK,
                                 Optional.empty(),
-                                List.of(new StoredMessage("without-api", "No API."))),
+                                List.of(Remark.untranslated("without-api", "No API."))),
                         step(
                                 Step.PRUNE,
                                 Outcome.INCOMPLETE,
-                                Optional.of(new StoredMessage("full", "No room.")),
+                                Optional.of(Remark.untranslated("full", "No room.")),
                                 List.of())),
                 Optional.empty());
     }
 
-    private static StepResult step(
-            Step step, Outcome outcome, Optional<StoredMessage> failure, List<StoredMessage> warnings) {
+    private static StepResult step(Step step, Outcome outcome, Optional<Remark> failure, List<Remark> warnings) {
         return new StepResult(
                 step, outcome, NOW, Duration.ofSeconds(1), ExitCode.INCOMPLETE, failure, warnings, Map.of());
     }

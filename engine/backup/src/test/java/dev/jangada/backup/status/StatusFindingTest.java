@@ -2,6 +2,7 @@ package dev.jangada.backup.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.problem.Severity;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,7 +33,7 @@ class StatusFindingTest {
             names = {"NEVER_VERIFIED", "VERIFIED_TOO_OLD", "RUN_NOT_WELL", "RECOVERY_UNFINISHED", "NOTIFICATIONS_UNSENT"
             })
     void whatChangesTheExitCodeIsNotified(FindingType type) {
-        assertThat(type.severity() == StatusFinding.Severity.NOTE
+        assertThat(type.severity() == Severity.NOTE
                         || type.isUnknown()
                         || type.alarm().isPresent())
                 .isTrue();

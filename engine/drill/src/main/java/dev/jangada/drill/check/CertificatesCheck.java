@@ -1,6 +1,7 @@
 package dev.jangada.drill.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.drill.controlplane.BackedUpNode;
 import dev.jangada.drill.controlplane.DrillControlPlane;
 import dev.jangada.drill.report.Check;
@@ -115,7 +116,7 @@ public final class CertificatesCheck {
                 checkIssuer(node, kubeconfig, own, clientAuthorities, "--client-ca-file");
             }
         }
-        if (!checked.isEmpty() && results.stream().noneMatch(result -> result.state() == CheckResult.State.FAILED)) {
+        if (!checked.isEmpty() && results.stream().noneMatch(result -> result.state() == DrillRecord.State.FAILED)) {
             Instant first = checked.stream()
                     .map(CertificatesCheck::end)
                     .min(Comparator.naturalOrder())

@@ -1,5 +1,6 @@
 package dev.jangada.drill.check;
 
+import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.format.BackedUpHost;
 import dev.jangada.backup.format.HostFilesSummary;
 import dev.jangada.drill.controlplane.BackedUpNode;
@@ -31,7 +32,7 @@ public final class FilesCheck {
                 }
             }
         }
-        if (results.stream().noneMatch(result -> result.state() == CheckResult.State.FAILED)) {
+        if (results.stream().noneMatch(result -> result.state() == DrillRecord.State.FAILED)) {
             results.add(CheckResult.passed(Check.FILES, CheckMessage.FILES_PRESENT, count));
         }
         List<String> unread = summary.hosts().stream()

@@ -1,5 +1,6 @@
 package dev.jangada.drill.check;
 
+import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.format.BackedUpKind;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.concurrent.Workers;
@@ -135,7 +136,7 @@ public final class ObjectsCheck {
         if (counts.equal() > 0
                 && results.stream()
                         .noneMatch(result ->
-                                result.check() == Check.OBJECTS && result.state() == CheckResult.State.FAILED)) {
+                                result.check() == Check.OBJECTS && result.state() == DrillRecord.State.FAILED)) {
             results.add(CheckResult.passed(Check.OBJECTS, CheckMessage.OBJECTS_EQUAL, counts.equal()));
         }
         if (counts.decrypted() > 0 && sum(kinds, kind -> kind.undecryptable().count()) == 0) {

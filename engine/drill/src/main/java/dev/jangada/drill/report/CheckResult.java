@@ -1,5 +1,6 @@
 package dev.jangada.drill.report;
 
+import dev.jangada.backup.evidence.DrillRecord.State;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 
@@ -9,25 +10,6 @@ import dev.jangada.problem.Message;
  * @param message what was proved, found or not checked; its {@link LocalizedMessage#code() code} is stable
  */
 public record CheckResult(Check check, State state, LocalizedMessage message) {
-
-    /** What a statement says about the backup. */
-    public enum State {
-        PASSED("passed"),
-        /** A finding: a fault in the backup. */
-        FAILED("failed"),
-        NOT_CHECKED("not-checked");
-
-        private final String code;
-
-        State(String code) {
-            this.code = code;
-        }
-
-        /** The stable code in JSON and evidence. */
-        public String code() {
-            return code;
-        }
-    }
 
     /** Something that was proved. */
     public static CheckResult passed(Check check, Message message, Object... arguments) {

@@ -1,5 +1,6 @@
 package dev.jangada.drill.report;
 
+import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,14 +67,14 @@ public record DrillReport(
 
     /** A finding takes precedence over an obstacle: it remains true even if the drill could not finish. */
     public Verdict verdict() {
-        if (!results(CheckResult.State.FAILED).isEmpty()) {
+        if (!results(DrillRecord.State.FAILED).isEmpty()) {
             return Verdict.FAILED;
         }
         return obstacle.isPresent() ? Verdict.COULD_NOT_RUN : Verdict.PASSED;
     }
 
     /** The statements in one state. */
-    public List<CheckResult> results(CheckResult.State state) {
+    public List<CheckResult> results(DrillRecord.State state) {
         return results.stream().filter(result -> result.state() == state).toList();
     }
 

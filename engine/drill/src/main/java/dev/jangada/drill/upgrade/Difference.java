@@ -1,6 +1,7 @@
 package dev.jangada.drill.upgrade;
 
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Severity;
 import java.util.List;
 
 /**

@@ -23,6 +23,7 @@ final class Differences {
     List<Difference> sorted() {
         return found.stream()
                 .sorted(Comparator.comparing(Difference::severity)
+                        .reversed()
                         .thenComparing(each -> each.message().message() == UpgradeMessage.API_REMOVED))
                 .toList();
     }

@@ -3,6 +3,7 @@ package dev.jangada.drill.upgrade;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.model.yaml.KubeYaml;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

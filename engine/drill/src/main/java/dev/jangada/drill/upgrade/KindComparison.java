@@ -5,6 +5,7 @@ import dev.jangada.drill.check.Sample;
 import dev.jangada.kube.cluster.client.ApiStatusException;
 import dev.jangada.kube.model.NamespacedName;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Severity;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,7 @@ final class KindComparison {
                     current.failure().get().getMessage());
         } else if (next.isEmpty()) {
             if (current.objects().count() > 0) {
-                found.add(Difference.of(Severity.BLOCKER, resource, UpgradeMessage.NOT_SERVED, resource)
+                found.add(Difference.of(Severity.ERROR, resource, UpgradeMessage.NOT_SERVED, resource)
                         .affecting(current.objects()));
             }
         } else if (next.get().failure().isPresent()) {
@@ -58,7 +59,7 @@ final class KindComparison {
                 .findFirst()
                 .ifPresentOrElse(
                         objects -> found.add(new Difference(
-                                Severity.BLOCKER,
+                                Severity.ERROR,
                                 LocalizedMessage.of(UpgradeMessage.NOT_DECODED, resource, objects.reason()),
                                 resource,
                                 objects.names(),

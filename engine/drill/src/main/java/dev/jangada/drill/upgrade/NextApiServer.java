@@ -6,6 +6,7 @@ import dev.jangada.drill.programs.InstalledProgram;
 import dev.jangada.hosts.facts.ExitReason;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Severity;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,7 +58,7 @@ final class NextApiServer {
             }
             if (!remove(exit.get().log(), drillFlags)) {
                 String reason = refusal(controlPlane, exit.get());
-                found.add(Difference.of(Severity.BLOCKER, "kube-apiserver", UpgradeMessage.API_SERVER_EXITS, reason));
+                found.add(Difference.of(Severity.ERROR, "kube-apiserver", UpgradeMessage.API_SERVER_EXITS, reason));
                 return false;
             }
         }
@@ -96,8 +97,8 @@ final class NextApiServer {
         found.add(installer
                 .flatMap(each -> each.droppedBy(setting))
                 .map(name -> Difference.of(Severity.NOTE, subject, UpgradeMessage.SETTING_DROPPED, subject, name))
-                .orElseGet(() ->
-                        Difference.of(Severity.BLOCKER, subject, UpgradeMessage.SETTING_REFUSED, subject, cause)));
+                .orElseGet(
+                        () -> Difference.of(Severity.ERROR, subject, UpgradeMessage.SETTING_REFUSED, subject, cause)));
         backupFlags = setting.removeFrom(backupFlags);
         drillFlags = setting.removeFrom(drillFlags);
         return true;

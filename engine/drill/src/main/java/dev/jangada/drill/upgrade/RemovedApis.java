@@ -7,6 +7,7 @@ import dev.jangada.kube.model.transform.HelmRelease;
 import dev.jangada.kube.model.yaml.KubeYaml;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Severity;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

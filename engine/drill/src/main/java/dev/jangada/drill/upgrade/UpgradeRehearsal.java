@@ -17,6 +17,7 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -239,7 +240,7 @@ public final class UpgradeRehearsal {
             return;
         }
         String reason = NextApiServer.refusal(controlPlane, exit.get());
-        found.add(Difference.of(Severity.BLOCKER, "etcd", UpgradeMessage.ETCD_EXITS, etcd.version(), reason));
+        found.add(Difference.of(Severity.ERROR, "etcd", UpgradeMessage.ETCD_EXITS, etcd.version(), reason));
         controlPlane.restartEtcd(current).ifPresent(again -> {
             throw controlPlane.stopped(again);
         });

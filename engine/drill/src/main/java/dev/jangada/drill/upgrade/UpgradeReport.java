@@ -3,6 +3,7 @@ package dev.jangada.drill.upgrade;
 import dev.jangada.drill.report.Verdict;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Severity;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,7 +33,7 @@ public record UpgradeReport(
 
     /** A blocker takes precedence over an obstacle: it remains true even if the rehearsal could not finish. */
     public Verdict verdict() {
-        if (!differences(Severity.BLOCKER).isEmpty()) {
+        if (!differences(Severity.ERROR).isEmpty()) {
             return Verdict.FAILED;
         }
         return obstacle.isPresent() ? Verdict.COULD_NOT_RUN : Verdict.PASSED;

@@ -23,6 +23,7 @@ import dev.jangada.lab.Parts;
 import dev.jangada.lab.Standalone;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Severity;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -121,7 +122,7 @@ final class RecentUpgradeTest {
 
                 UpgradeReport report = rehearse(drill, request(cluster, "1.34", NEXT, Optional.of("etcd")));
 
-                assertThat(found(report, Severity.BLOCKER))
+                assertThat(found(report, Severity.ERROR))
                         .as("%s", report)
                         .containsExactly("etcd-exits etcd", "not-decoded deviceclasses.resource.k8s.io");
                 assertThat(only(report, UpgradeMessage.ETCD_EXITS)
@@ -179,7 +180,7 @@ final class RecentUpgradeTest {
 
             UpgradeReport report = rehearse(drill, request(cluster, "1.34", NEXT, Optional.empty()));
 
-            assertThat(found(report, Severity.BLOCKER)).containsExactly("api-server-exits kube-apiserver");
+            assertThat(found(report, Severity.ERROR)).containsExactly("api-server-exits kube-apiserver");
             assertThat(report.notChecked()).extracting(LocalizedMessage::code).contains("not-started");
         }
     }

@@ -11,6 +11,7 @@ import dev.jangada.kube.cluster.LiveCluster;
 import dev.jangada.kube.model.yaml.KubeYaml;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Parts;
+import dev.jangada.problem.Severity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -22,6 +22,7 @@ import dev.jangada.lab.Standalone;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Problems;
+import dev.jangada.problem.Severity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,7 @@ final class UpgradeRehearsalTest {
 
                 assertThat(report.obstacle()).isEmpty();
                 assertThat(List.of(report.from(), report.to())).containsExactly("1.24.3", "1.25.3");
-                assertThat(found(report, Severity.BLOCKER))
+                assertThat(found(report, Severity.ERROR))
                         .containsExactlyInAnyOrder(
                                 "setting-refused --feature-gates=EphemeralContainers=false",
                                 "setting-refused --feature-gates=PodSecurity=false",

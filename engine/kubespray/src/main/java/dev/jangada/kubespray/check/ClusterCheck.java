@@ -2,6 +2,7 @@ package dev.jangada.kubespray.check;
 
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.release.VersionNumber;
+import dev.jangada.problem.Severity;
 import dev.jangada.settings.NetworkSettings;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +37,7 @@ public final class ClusterCheck {
         findings.addAll(Requirement.check(cluster));
         findings.addAll(NetworkRules.check(cluster, networks));
         installed.ifPresent(before -> findings.addAll(UpgradeRules.check(before, cluster)));
-        findings.sort(Comparator.comparing(Finding::severity));
+        findings.sort(Comparator.comparing(Finding::severity).reversed());
         return List.copyOf(findings);
     }
 

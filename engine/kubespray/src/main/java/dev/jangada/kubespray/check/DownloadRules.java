@@ -3,6 +3,7 @@ package dev.jangada.kubespray.check;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.cluster.VariableValues;
 import dev.jangada.kubespray.variable.KubesprayVariables;
+import dev.jangada.problem.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -4,6 +4,7 @@ import dev.jangada.hosts.inventory.ansible.HostVariables;
 import dev.jangada.kubespray.cluster.VariableValues;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
+import dev.jangada.problem.Severity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -125,5 +126,10 @@ public record Finding(
 
     private String[] lines(Locale locale) {
         return text.in(locale).split("\n", 2);
+    }
+
+    /** The severity of breaking one of the assertions that Kubespray skips with {@code ignore_assert_errors}. */
+    static Severity severityOfAssertion(VariableValues values) {
+        return values.isTrue("ignore_assert_errors") ? Severity.WARNING : Severity.ERROR;
     }
 }

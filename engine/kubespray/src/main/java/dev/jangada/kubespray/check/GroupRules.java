@@ -1,13 +1,14 @@
 package dev.jangada.kubespray.check;
 
-import static dev.jangada.kubespray.check.Severity.ERROR;
-import static dev.jangada.kubespray.check.Severity.WARNING;
+import static dev.jangada.problem.Severity.ERROR;
+import static dev.jangada.problem.Severity.WARNING;
 
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.inventory.KubesprayInventory;
 import dev.jangada.hosts.inventory.ansible.AnsibleInventory;
 import dev.jangada.kube.model.SpellingSuggestion;
 import dev.jangada.kubespray.cluster.PlannedCluster;
+import dev.jangada.problem.Severity;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -112,7 +113,7 @@ final class GroupRules {
     private static void etcd(PlannedCluster cluster, List<Finding> findings) {
         List<String> group = cluster.groups().getOrDefault("etcd", List.of());
         List<String> members = cluster.hosts(HostRole.ETCD);
-        Severity refused = Severity.ofAssertion(cluster.values());
+        Severity refused = Finding.severityOfAssertion(cluster.values());
         if (group.isEmpty()) {
             if (!cluster.inventory().hasKubeadmEtcd() && !cluster.values().isUnknown("etcd_deployment_type")) {
                 findings.add(Finding.of(ERROR, Rule.NO_ETCD));

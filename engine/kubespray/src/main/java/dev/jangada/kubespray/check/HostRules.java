@@ -1,7 +1,7 @@
 package dev.jangada.kubespray.check;
 
-import static dev.jangada.kubespray.check.Severity.ERROR;
-import static dev.jangada.kubespray.check.Severity.WARNING;
+import static dev.jangada.problem.Severity.ERROR;
+import static dev.jangada.problem.Severity.WARNING;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.hosts.inventory.HostRole;

@@ -1,7 +1,7 @@
 package dev.jangada.kubespray.check;
 
-import static dev.jangada.kubespray.check.Severity.ERROR;
-import static dev.jangada.kubespray.check.Severity.WARNING;
+import static dev.jangada.problem.Severity.ERROR;
+import static dev.jangada.problem.Severity.WARNING;
 
 import dev.jangada.kubespray.cluster.ClusterNetwork;
 import dev.jangada.kubespray.cluster.LoadBalancers;
@@ -176,7 +176,10 @@ final class NetworkRules {
                         VariableValues values = cluster.values(node);
                         return values.number("kubelet_max_pods").filter(pods -> pods > addresses).stream()
                                 .map(pods -> Finding.of(
-                                                Severity.ofAssertion(values), Rule.FEW_POD_ADDRESSES, pods, addresses)
+                                                Finding.severityOfAssertion(values),
+                                                Rule.FEW_POD_ADDRESSES,
+                                                pods,
+                                                addresses)
                                         .about("kubelet_max_pods", values));
                     })));
         }

@@ -9,6 +9,7 @@ import dev.jangada.kubespray.cluster.VariableValues;
 import dev.jangada.kubespray.release.KubesprayRelease;
 import dev.jangada.kubespray.release.VersionNumber;
 import dev.jangada.problem.Message;
+import dev.jangada.problem.Severity;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -53,8 +54,8 @@ final class Requirement implements Message {
 
     /** The finding, with the file of the most specific condition that the inventory sets: the last one. */
     private Finding finding(VariableValues values) {
-        Finding finding =
-                Finding.of(entry.path("assertion").asBoolean() ? Severity.ofAssertion(values) : severity(), this);
+        Finding finding = Finding.of(
+                entry.path("assertion").asBoolean() ? Finding.severityOfAssertion(values) : severity(), this);
         return entry.path("when")
                 .propertyStream()
                 .flatMap(condition -> values.origin(condition.getKey()).stream())

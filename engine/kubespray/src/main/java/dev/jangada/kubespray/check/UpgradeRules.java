@@ -1,8 +1,8 @@
 package dev.jangada.kubespray.check;
 
-import static dev.jangada.kubespray.check.Severity.ERROR;
-import static dev.jangada.kubespray.check.Severity.NOTE;
-import static dev.jangada.kubespray.check.Severity.WARNING;
+import static dev.jangada.problem.Severity.ERROR;
+import static dev.jangada.problem.Severity.NOTE;
+import static dev.jangada.problem.Severity.WARNING;
 
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.kubespray.cluster.PlannedCluster;

@@ -1,8 +1,8 @@
 package dev.jangada.kubespray.check;
 
-import static dev.jangada.kubespray.check.Severity.ERROR;
-import static dev.jangada.kubespray.check.Severity.NOTE;
-import static dev.jangada.kubespray.check.Severity.WARNING;
+import static dev.jangada.problem.Severity.ERROR;
+import static dev.jangada.problem.Severity.NOTE;
+import static dev.jangada.problem.Severity.WARNING;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kubespray.cluster.PlannedCluster;
@@ -165,7 +165,7 @@ final class VariableRules {
             case "false", "no", "off", "0" -> wrong(Rule.TEXT_IS_TRUE, variable.name(), value);
             case "true", "yes", "on", "1" ->
                 Optional.of(Finding.of(
-                        variable.isStrict() ? Severity.ofAssertion(values) : WARNING,
+                        variable.isStrict() ? Finding.severityOfAssertion(values) : WARNING,
                         Rule.TEXT_NOT_BOOLEAN,
                         variable.name(),
                         value));

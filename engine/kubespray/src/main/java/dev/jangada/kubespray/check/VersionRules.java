@@ -1,6 +1,6 @@
 package dev.jangada.kubespray.check;
 
-import static dev.jangada.kubespray.check.Severity.ERROR;
+import static dev.jangada.problem.Severity.ERROR;
 
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.cluster.VariableValues;
@@ -9,6 +9,7 @@ import dev.jangada.kubespray.release.KubesprayRelease.Range;
 import dev.jangada.kubespray.release.VersionNumber;
 import dev.jangada.kubespray.variable.ComponentVersions;
 import dev.jangada.kubespray.variable.KubesprayVariables;
+import dev.jangada.problem.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

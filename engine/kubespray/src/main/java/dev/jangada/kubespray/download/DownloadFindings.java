@@ -2,8 +2,8 @@ package dev.jangada.kubespray.download;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kubespray.check.Finding;
-import dev.jangada.kubespray.check.Severity;
 import dev.jangada.kubespray.preflight.HostFindings;
+import dev.jangada.problem.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.jangada.kubespray.preflight;
 
-import dev.jangada.kubespray.check.Severity;
 import dev.jangada.kubespray.cluster.ClusterNetwork;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.network.AddressRange;
 import dev.jangada.kubespray.preflight.HostDetails.OwnAddress;
+import dev.jangada.problem.Severity;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

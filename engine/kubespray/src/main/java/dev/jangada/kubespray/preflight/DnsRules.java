@@ -1,9 +1,9 @@
 package dev.jangada.kubespray.preflight;
 
-import dev.jangada.kubespray.check.Severity;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.cluster.VariableValues;
 import dev.jangada.kubespray.network.AddressRange;
+import dev.jangada.problem.Severity;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.jangada.kubespray.preflight;
 
 import dev.jangada.kubespray.check.Finding;
-import dev.jangada.kubespray.check.Severity;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
+import dev.jangada.problem.Severity;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -64,7 +64,7 @@ public final class HostFindings {
                     names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty(),
                     LocalizedMessage.of(key.rule(), arguments.toArray())));
         });
-        findings.sort(Comparator.comparing(Finding::severity));
+        findings.sort(Comparator.comparing(Finding::severity).reversed());
         return findings;
     }
 

@@ -1,13 +1,13 @@
 package dev.jangada.kubespray.validation;
 
 import dev.jangada.kubespray.check.Finding;
-import dev.jangada.kubespray.check.Severity;
 import dev.jangada.kubespray.playbook.Playbook;
 import dev.jangada.kubespray.playbook.PlaybookEvent;
 import dev.jangada.kubespray.playbook.PlaybookListener;
 import dev.jangada.kubespray.playbook.PlaybookRunner;
 import dev.jangada.kubespray.release.KubesprayRelease;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Severity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -7,6 +7,7 @@ import dev.jangada.hosts.inventory.ansible.AnsibleVault;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.release.KubesprayReleases;
 import dev.jangada.kubespray.release.VersionNumber;
+import dev.jangada.problem.Severity;
 import dev.jangada.settings.NetworkSettings;
 import dev.jangada.settings.TrustedWriters;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package dev.jangada.operations.change;
 
 import dev.jangada.kubespray.check.ClusterCheck;
 import dev.jangada.kubespray.check.Finding;
-import dev.jangada.kubespray.check.Severity;
 import dev.jangada.kubespray.preflight.Preflight;
 import dev.jangada.kubespray.release.VersionNumber;
 import dev.jangada.kubespray.run.ClusterRun;
@@ -10,6 +9,7 @@ import dev.jangada.kubespray.run.RunPlan;
 import dev.jangada.kubespray.toolchain.Toolchain;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Severity;
 import dev.jangada.settings.NetworkSettings;
 import java.util.List;
 import java.util.Map;

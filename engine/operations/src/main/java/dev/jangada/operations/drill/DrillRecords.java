@@ -78,12 +78,7 @@ final class DrillRecords {
     }
 
     private static DrillRecord.Check check(CheckResult result) {
-        DrillRecord.State state = switch (result.state()) {
-            case PASSED -> DrillRecord.State.PASSED;
-            case FAILED -> DrillRecord.State.FAILED;
-            case NOT_CHECKED -> DrillRecord.State.NOT_CHECKED;
-        };
-        return new DrillRecord.Check(result.check().code(), state, Remark.of(result.message()));
+        return new DrillRecord.Check(result.check().code(), result.state(), Remark.of(result.message()));
     }
 
     private static LocalizedMessage withOptions(Problem obstacle) {

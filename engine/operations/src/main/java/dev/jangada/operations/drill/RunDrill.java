@@ -231,13 +231,13 @@ public final class RunDrill implements AutoCloseable {
     }
 
     private static boolean isUnreadable(DrillReport report) {
-        return report.results(CheckResult.State.FAILED).stream().anyMatch(result -> result.check() == Check.BACKUP);
+        return report.results(DrillRecord.State.FAILED).stream().anyMatch(result -> result.check() == Check.BACKUP);
     }
 
     /** Without the lock, a prune may have removed the data that looks damaged. */
     static DrillReport unlessLockLost(DrillReport report, Optional<RepositoryLock> lock) {
         Predicate<CheckResult> isDamage =
-                result -> result.check() == Check.BACKUP && result.state() == CheckResult.State.FAILED;
+                result -> result.check() == Check.BACKUP && result.state() == DrillRecord.State.FAILED;
         try {
             lock.filter(_ -> report.results().stream().anyMatch(isDamage)).ifPresent(RepositoryLock::ensureHeld);
             return report;

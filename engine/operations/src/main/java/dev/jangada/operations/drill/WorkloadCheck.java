@@ -1,5 +1,6 @@
 package dev.jangada.operations.drill;
 
+import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
@@ -82,7 +83,7 @@ final class WorkloadCheck {
     /** Drills the chosen workloads, and adds the statements to a report. */
     DrillReport run(DrillReport report, Repository repository, Backup backup) {
         if (options.workloads().names().isEmpty()) {
-            boolean hasData = report.results(CheckResult.State.PASSED).stream()
+            boolean hasData = report.results(DrillRecord.State.PASSED).stream()
                     .anyMatch(result -> result.check() == Check.VOLUMES);
             return hasData
                     ? report.with(CheckResult.notChecked(Check.WORKLOADS, DrillOperationMessage.WORKLOADS_OFF))
@@ -198,7 +199,7 @@ final class WorkloadCheck {
             result.checks()
                     .forEach(check -> results.add(new CheckResult(
                             Check.WORKLOADS,
-                            CheckResult.State.valueOf(check.state().name()),
+                            DrillRecord.State.valueOf(check.state().name()),
                             check.text().localized())));
             done++;
         }

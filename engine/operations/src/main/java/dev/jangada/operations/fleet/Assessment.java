@@ -205,7 +205,7 @@ final class Assessment {
         add(
                 CRITICAL.contains(type)
                         ? Health.DOWN
-                        : Health.of(type.severity().word(), type.isUnknown()),
+                        : Health.of(StatusFinding.word(type.severity()), type.isUnknown()),
                 message,
                 arguments);
     }

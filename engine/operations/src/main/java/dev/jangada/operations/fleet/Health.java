@@ -2,6 +2,7 @@ package dev.jangada.operations.fleet;
 
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Severity;
 
 /** The state of a cluster in the overview, worst first. */
 public enum Health {
@@ -23,10 +24,10 @@ public enum Health {
 
     /** @param severity that of a finding, as a word, which may be one of a newer version */
     static Health of(String severity, boolean isUnknown) {
-        if (severity.equals(StatusFinding.Severity.NOTE.word())) {
+        if (severity.equals(StatusFinding.word(Severity.NOTE))) {
             return OK;
         }
-        if (severity.equals(StatusFinding.Severity.DOWN.word())) {
+        if (severity.equals(StatusFinding.word(Severity.ERROR))) {
             return DOWN;
         }
         return isUnknown ? UNKNOWN : DEGRADED;

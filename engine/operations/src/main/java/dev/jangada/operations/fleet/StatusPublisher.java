@@ -11,6 +11,7 @@ import dev.jangada.operations.fleet.document.RecorderDocument;
 import dev.jangada.operations.fleet.document.StatusDocument;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import java.time.Clock;
 import java.time.Duration;
@@ -204,7 +205,7 @@ public record StatusPublisher(Cluster cluster, String name, Repository repositor
     private static StatusDocument.Failure failure(StepResult result) {
         return new StatusDocument.Failure(
                 result.step().word(),
-                result.failure().map(StepResult.StoredMessage::code).orElse("unknown"),
+                result.failure().map(Remark::code).orElse("unknown"),
                 result.outcome() == StepResult.Outcome.INCOMPLETE);
     }
 

@@ -80,7 +80,7 @@ record Faults(Cluster cluster, ClusterStatus status, Locale locale) {
     }
 
     private static Set<String> errorOf(StepResult step) {
-        return step.failure().map(why -> Set.of(error(why.sentence()))).orElse(Set.of());
+        return step.failure().map(why -> Set.of(error(why.english()))).orElse(Set.of());
     }
 
     /** Problems that quote the same error have the same cause. Its code would not do, because that names no server or file. */
@@ -216,7 +216,7 @@ record Faults(Cluster cluster, ClusterStatus status, Locale locale) {
                     .filter(step -> step.step() == Step.COPY && !namesTheCopy)
                     // A later attempt by hand may have failed for another reason.
                     .filter(step -> step.failure()
-                            .filter(why -> reason.contains(why.sentence()))
+                            .filter(why -> reason.contains(why.english()))
                             .isPresent())
                     .map(Faults::of)
                     .orElse(Causes.NONE);

@@ -21,6 +21,7 @@ import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.PrintedTime;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import java.nio.charset.StandardCharsets;
@@ -237,9 +238,7 @@ public final class Notifier implements AutoCloseable {
                 ? NotifierMessage.STEP_FAILED
                 : NotifierMessage.STEP_INCOMPLETE;
         lines.add(verdict.in(
-                locale,
-                step.step().word(),
-                step.failure().map(StepResult.StoredMessage::sentence).orElse("")));
+                locale, step.step().word(), step.failure().map(Remark::english).orElse("")));
         Optional.ofNullable(run.lastOk().get(Step.CREATE))
                 .ifPresent(time -> lines.add(NotifierMessage.LAST_BACKUP.in(locale, PrintedTime.of(time))));
         lines.add(NotifierMessage.SEE_STATUS.in(locale, cluster.hints().command("jangada", "schedule", "status")));

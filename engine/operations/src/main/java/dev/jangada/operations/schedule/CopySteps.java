@@ -26,6 +26,7 @@ import dev.jangada.operations.maintenance.CopyTarget;
 import dev.jangada.operations.maintenance.PruneRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.prune.PruneOptions;
@@ -148,7 +149,7 @@ final class CopySteps implements PartSteps {
     }
 
     private static String sentence(StepResult step) {
-        return step.failure().map(StepResult.StoredMessage::sentence).orElse("");
+        return step.failure().map(Remark::english).orElse("");
     }
 
     /** The copy records its own failures, unless the source cannot be read or the time is up. */

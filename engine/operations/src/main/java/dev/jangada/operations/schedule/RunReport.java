@@ -22,6 +22,7 @@ import dev.jangada.operations.notify.Notifier;
 import dev.jangada.operations.schedule.ScheduledRun.Part;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Severity;
 import dev.jangada.repository.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -218,8 +219,8 @@ final class RunReport implements AutoCloseable {
         if (problems.isEmpty()) {
             problems = status.stream()
                     .flatMap(seen -> seen.findings().stream())
-                    .filter(finding -> finding.area() == StatusFinding.Area.BACKUPS
-                            && finding.severity() != StatusFinding.Severity.NOTE)
+                    .filter(finding ->
+                            finding.area() == StatusFinding.Area.BACKUPS && finding.severity() != Severity.NOTE)
                     .map(finding -> notifier.text(finding.sentence()))
                     .toList();
         }

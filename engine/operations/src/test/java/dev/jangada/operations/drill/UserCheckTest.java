@@ -3,6 +3,7 @@ package dev.jangada.operations.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.drill.report.CheckResult;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
@@ -30,7 +31,7 @@ class UserCheckTest {
     void onlyAProgramThatRanAndFailedIsAFinding() {
         Duration timeout = Duration.ofMinutes(1);
         CheckResult failed = run(timeout, "sh", "-c", "echo password; exit 3");
-        assertThat(failed.state()).isEqualTo(CheckResult.State.FAILED);
+        assertThat(failed.state()).isEqualTo(DrillRecord.State.FAILED);
         assertThat(failed.message().arguments()).containsExactly("sh", 3);
 
         assertCannotRun("check-not-started", timeout, "/nonexistent/check");

@@ -38,6 +38,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -514,7 +515,7 @@ class OneVerdictTest {
                 now,
                 Duration.ZERO,
                 ExitCode.INCOMPLETE,
-                Optional.of(new StepResult.StoredMessage("damage-found", "It is damaged.")),
+                Optional.of(Remark.untranslated("damage-found", "It is damaged.")),
                 List.of(),
                 Map.of());
 

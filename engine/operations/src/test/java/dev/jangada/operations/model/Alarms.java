@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.Protection;
 import dev.jangada.backup.protection.State;
-import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.OverallStatus;
-import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.fleet.Health;
 import dev.jangada.operations.fleet.MemberStatus;
 import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Remark;
+import dev.jangada.problem.Severity;
 import dev.jangada.repository.Repository;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -44,13 +44,13 @@ record Alarms(Machine machine) {
         Protection table = status.protection();
         MemberStatus fleet = machine.fleetRow();
         List<String> findings = status.findings().stream()
-                .filter(finding -> finding.severity() != StatusFinding.Severity.NOTE)
+                .filter(finding -> finding.severity() != Severity.NOTE)
                 .map(finding -> finding.code())
                 .toList();
         List<String> errors = run.parts().values().stream()
                 .flatMap(part -> part.firstFailure().stream())
                 .flatMap(step -> step.failure().stream())
-                .map(StepResult.StoredMessage::sentence)
+                .map(Remark::english)
                 .toList();
         String seen = "findings %s, failing %s, notified %s, fleet %s, steps %s"
                 .formatted(

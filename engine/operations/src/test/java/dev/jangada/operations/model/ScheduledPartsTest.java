@@ -13,6 +13,7 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.maintenance.CheckRepository;
 import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.check.CheckProgress;
@@ -107,7 +108,7 @@ class ScheduledPartsTest {
                 .result(Step.CREATE)
                 .orElseThrow();
         assertThat(create.outcome()).isEqualTo(Outcome.OK);
-        assertThat(create.warnings()).extracting(StepResult.StoredMessage::code).contains("made-room");
+        assertThat(create.warnings()).extracting(Remark::code).contains("made-room");
         assertThat(machine.monitor.problems()).isEmpty();
         assertThat(machine.run(Commands::check)).contains(true);
     }

@@ -172,7 +172,7 @@ class RunPartsTest {
 
                 assertThat(status.exitCode()).isEqualTo(ExitCode.DONE);
                 assertThat(status.steps().getFirst().outcome()).isEqualTo(Outcome.SKIPPED);
-                assertThat(status.steps().getFirst().failure().map(StepResult.StoredMessage::code))
+                assertThat(status.steps().getFirst().failure().map(Remark::code))
                         .contains("copy-not-readable");
             }
             assertThat(OpenDamage.read(copy.repository()).losses()).isEmpty();

@@ -98,10 +98,7 @@ public record ImageList(List<StoredImage> images, SortedMap<String, Remark> gaps
             image.blobs().forEach(entry.putArray("blobs")::add);
         }
         ObjectNode missing = json.putObject("gaps");
-        gaps.forEach((name, why) -> missing.putObject(name)
-                .put("code", why.code())
-                .put("en", why.english())
-                .put("pt-BR", why.portuguese()));
+        gaps.forEach((name, why) -> why.write(missing.putObject(name)::put));
         return Json.bytes(json);
     }
 
@@ -118,12 +115,8 @@ public record ImageList(List<StoredImage> images, SortedMap<String, Remark> gaps
         }
         var gaps = new TreeMap<String, Remark>();
         json.path("gaps")
-                .forEachEntry((name, why) -> gaps.put(
-                        name,
-                        new Remark(
-                                why.path("code").asText(),
-                                why.path("en").asText(),
-                                why.path("pt-BR").asText())));
+                .forEachEntry((name, why) ->
+                        gaps.put(name, Remark.read(field -> why.path(field).asText())));
         return new ImageList(
                 json.path("images").valueStream().map(ImageList::image).toList(), gaps);
     }

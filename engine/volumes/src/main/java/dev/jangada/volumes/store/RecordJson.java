@@ -218,14 +218,11 @@ final class RecordJson {
     }
 
     private static void remark(ObjectNode json, Remark remark) {
-        json.put("code", remark.code()).put("en", remark.english()).put("pt-BR", remark.portuguese());
+        remark.write(json::put);
     }
 
     private static Remark remark(JsonNode json) {
-        return new Remark(
-                json.path("code").asText(),
-                json.path("en").asText(),
-                json.path("pt-BR").asText());
+        return Remark.read(field -> json.path(field).asText());
     }
 
     private static Instant time(JsonNode json, String field) {

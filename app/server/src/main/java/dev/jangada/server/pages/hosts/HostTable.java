@@ -8,7 +8,6 @@ import dev.jangada.backup.status.EtcdStatus;
 import dev.jangada.backup.status.EtcdStatus.EtcdMember;
 import dev.jangada.backup.status.HostStatus;
 import dev.jangada.backup.status.StatusFinding;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.etcd.client.MemberStatus;
 import dev.jangada.hosts.facts.DiskSpace;
 import dev.jangada.hosts.facts.EtcdInstallation;
@@ -17,6 +16,7 @@ import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.procedure.HostConnections;
+import dev.jangada.problem.Severity;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.html.Html;
@@ -120,8 +120,8 @@ record HostTable(LocaleFormat format, ClusterStatus status, boolean isWhole) {
         }
         return switch (worst(status, host)) {
             case NOTE -> Mark.OK.with(HostsPageMessage.UP);
-            case DEGRADED -> Mark.WARN.with(HostsPageMessage.ATTENTION);
-            case DOWN -> Mark.BAD.with(HostsPageMessage.DOWN);
+            case WARNING -> Mark.WARN.with(HostsPageMessage.ATTENTION);
+            case ERROR -> Mark.BAD.with(HostsPageMessage.DOWN);
         };
     }
 

@@ -11,10 +11,10 @@ import dev.jangada.backup.status.HostStatus;
 import dev.jangada.backup.status.HostsStatus;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.backup.status.StatusFinding.Area;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.kube.model.Platform;
 import dev.jangada.kubespray.run.ClusterRun;
 import dev.jangada.kubespray.run.ClusterRuns;
+import dev.jangada.problem.Severity;
 import dev.jangada.server.data.CachedValue;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.CheckAgain;
@@ -118,8 +118,8 @@ record HostsPage(ClusterData data, ClusterRuns runs) {
                 .max(Comparator.naturalOrder())
                 .orElse(Severity.NOTE)) {
             case NOTE -> answering < all.size() ? Mark.WARN : Mark.OK;
-            case DEGRADED -> Mark.WARN;
-            case DOWN -> Mark.BAD;
+            case WARNING -> Mark.WARN;
+            case ERROR -> Mark.BAD;
         };
         return head(
                 isAwaited

@@ -14,8 +14,8 @@ import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.FindingType;
 import dev.jangada.backup.status.OverallStatus;
 import dev.jangada.backup.status.StatusFinding;
-import dev.jangada.backup.status.StatusFinding.Severity;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Severity;
 import dev.jangada.server.frame.FindingList;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
@@ -93,7 +93,7 @@ final class Headline {
     /** Whether a part of the cluster is what has brought it down. */
     static boolean isDown(ClusterStatus status, StatusFinding.Area area) {
         return status.findings().stream()
-                .anyMatch(finding -> finding.severity() == Severity.DOWN && finding.area() == area);
+                .anyMatch(finding -> finding.severity() == Severity.ERROR && finding.area() == area);
     }
 
     private static OverviewMessage backup(Optional<BackupStatus> backups, Predicate<Backup> isPartial) {

@@ -18,6 +18,7 @@ import dev.jangada.backup.status.OverallStatus;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.operations.source.CommandHints;
 import dev.jangada.operations.status.DiagnosedStatus;
+import dev.jangada.problem.Severity;
 import dev.jangada.repair.diagnosis.Diagnosis;
 import dev.jangada.server.frame.FindingList;
 import dev.jangada.server.frame.LocaleFormat;
@@ -60,7 +61,7 @@ final class NextSteps {
                 && status.findings().stream().noneMatch(NextSteps::isRecovery);
         List<StatusFinding> ordered = diagnosed.map(DiagnosedStatus::otherFindings).orElseGet(status::findings).stream()
                 .sorted(Comparator.comparing(NextSteps::isRecovery)
-                        .thenComparing(finding -> finding.severity() == StatusFinding.Severity.DOWN)
+                        .thenComparing(finding -> finding.severity() == Severity.ERROR)
                         .thenComparing(StatusFinding::isIncident)
                         .reversed())
                 .toList();

@@ -31,7 +31,7 @@ public record ReportedVerdict(List<Finding> findings, Protection protection) {
         return new ReportedVerdict(
                 status.findings().stream()
                         .map(one -> new Finding(
-                                one.code(), one.severity().word(), one.area().word(), one.isUnknown()))
+                                one.code(), one.severityWord(), one.area().word(), one.isUnknown()))
                         .distinct()
                         .toList(),
                 status.protection()
