@@ -1,19 +1,28 @@
 package dev.jangada.repository.format;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.jangada.repository.damage.DamageMessage;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** The JSON of an index file: a list of packs with their blobs. */
 public final class IndexDocument {
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final byte[] OBJECT = JsonCursor.literal("{");
+    private static final byte[] END_OBJECT = JsonCursor.literal("}");
+    private static final byte[] ARRAY = JsonCursor.literal("[");
+    private static final byte[] END_ARRAY = JsonCursor.literal("]");
+    private static final byte[] NULL = JsonCursor.literal("null");
+    private static final byte[] PACKS = JsonCursor.literal("'packs'");
+    private static final byte[] BLOBS = JsonCursor.literal("'blobs'");
+    private static final byte[] ID = JsonCursor.literal("'id'");
+    private static final byte[] TYPE = JsonCursor.literal("'type'");
+    private static final byte[] DATA = JsonCursor.literal("'data'");
+    private static final byte[] TREE = JsonCursor.literal("'tree'");
+    private static final byte[] OFFSET = JsonCursor.literal("'offset'");
+    private static final byte[] LENGTH = JsonCursor.literal("'length'");
+    private static final byte[] PLAIN_LENGTH = JsonCursor.literal("'uncompressed_length'");
+
     private static final int BLOB_LENGTH = 160;
 
     private IndexDocument() {}
@@ -43,51 +52,53 @@ public final class IndexDocument {
 
     /** Parses an index file, pack by pack. */
     public static void read(byte[] json, Packs packs) throws MalformedException {
+        var cursor = new JsonCursor(json);
         try {
-            Optional<List<CompactIndex.Pack>> compact = CompactIndex.read(json);
-            if (compact.isPresent()) {
-                compact.get().forEach(pack -> packs.pack(pack.id(), pack.blobs()));
-            } else {
-                parse(json, packs);
+            if (!cursor.token(OBJECT)) {
+                throw new MalformedException(DamageMessage.OLD_INDEX);
             }
-        } catch (IOException | IllegalArgumentException e) {
+            while (!cursor.token(END_OBJECT)) {
+                if (!cursor.token(PACKS)) {
+                    cursor.skipField();
+                } else if (enterArray(cursor)) {
+                    while (enterObject(cursor)) {
+                        pack(cursor, packs);
+                    }
+                }
+            }
+            cursor.skipSpace();
+            cursor.require(cursor.isAtEnd());
+        } catch (IllegalArgumentException e) {
             throw new MalformedException(e, DamageMessage.NOT_AN_INDEX);
         }
     }
 
-    private static void parse(byte[] json, Packs packs) throws IOException, MalformedException {
-        try (JsonParser parser = JSON.createParser(json)) {
-            if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw new MalformedException(DamageMessage.OLD_INDEX);
-            }
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                boolean isPacks = parser.currentName().equals("packs");
-                JsonToken value = parser.nextToken();
-                if (isPacks && value == JsonToken.START_ARRAY) {
-                    while (parser.nextToken() == JsonToken.START_OBJECT) {
-                        pack(parser, packs);
-                    }
-                } else {
-                    parser.skipChildren();
-                }
-            }
-        }
+    /** Returns false for {@code null}, which Go writes for an empty list. */
+    private static boolean enterArray(JsonCursor cursor) {
+        boolean isArray = cursor.token(ARRAY);
+        cursor.require(isArray || cursor.token(NULL));
+        return isArray;
     }
 
-    private static void pack(JsonParser parser, Packs packs) throws IOException, MalformedException {
+    /** Returns false at the end of the array. */
+    private static boolean enterObject(JsonCursor cursor) {
+        boolean isObject = cursor.token(OBJECT);
+        cursor.require(isObject || cursor.token(END_ARRAY));
+        return isObject;
+    }
+
+    private static void pack(JsonCursor cursor, Packs packs) throws MalformedException {
         Id id = null;
         var blobs = new ArrayList<PackedBlob>();
-        while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            String field = parser.currentName();
-            JsonToken value = parser.nextToken();
-            if (field.equals("id")) {
-                id = Id.parse(parser.getText());
-            } else if (field.equals("blobs") && value == JsonToken.START_ARRAY) {
-                while (parser.nextToken() == JsonToken.START_OBJECT) {
-                    blobs.add(blob(parser));
+        while (!cursor.token(END_OBJECT)) {
+            if (cursor.token(ID)) {
+                id = cursor.id();
+            } else if (!cursor.token(BLOBS)) {
+                cursor.skipField();
+            } else if (enterArray(cursor)) {
+                while (enterObject(cursor)) {
+                    blobs.add(blob(cursor));
                 }
-            } else {
-                parser.skipChildren();
             }
         }
         if (id == null) {
@@ -96,25 +107,25 @@ public final class IndexDocument {
         packs.pack(id, blobs);
     }
 
-    private static PackedBlob blob(JsonParser parser) throws IOException, MalformedException {
+    private static PackedBlob blob(JsonCursor cursor) throws MalformedException {
         Id id = null;
         BlobType type = null;
         long offset = 0;
         long length = 0;
         long plainLength = 0;
-        while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            String field = parser.currentName();
-            parser.nextToken();
-            switch (field) {
-                case "id" -> id = Id.parse(parser.getText());
-                case "type" ->
-                    type = parser.getText().equals(BlobType.TREE.text())
-                            ? BlobType.TREE
-                            : parser.getText().equals(BlobType.DATA.text()) ? BlobType.DATA : null;
-                case "offset" -> offset = parser.getLongValue();
-                case "length" -> length = parser.getLongValue();
-                case "uncompressed_length" -> plainLength = parser.getLongValue();
-                default -> parser.skipChildren();
+        // One pass reads all fields in their usual order.
+        while (!cursor.token(END_OBJECT)) {
+            int start = cursor.position();
+            id = cursor.token(ID) ? cursor.id() : id;
+            if (cursor.token(TYPE)) {
+                type = cursor.token(DATA) ? BlobType.DATA : BlobType.TREE;
+                cursor.require(type == BlobType.DATA || cursor.token(TREE));
+            }
+            offset = cursor.token(OFFSET) ? cursor.number() : offset;
+            length = cursor.token(LENGTH) ? cursor.number() : length;
+            plainLength = cursor.token(PLAIN_LENGTH) ? cursor.number() : plainLength;
+            if (cursor.position() == start) {
+                cursor.skipField();
             }
         }
         if (id == null || type == null || !PackedBlob.isPossible(offset, length, plainLength)) {

@@ -4,10 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads JSON in the exact form that Jangada and restic write: known fields in a known order, without spaces. This is several times as fast as
- * a parser. Callers need another way to handle any other form. Not thread-safe.
+ * Reads the fields that matter from large JSON documents of a repository. These are authenticated, so separators are hardly checked. Jackson's
+ * streaming parser takes three to four times the processor time: for 300,000 objects, 0.4 s more for the index, which {@code backup list}
+ * and almost every other command read first, and 0.45 s more for the directories that a backup compares. Not thread-safe.
  */
 public final class JsonCursor {
+
+    private static final byte[] NOTHING = {};
+    private static final byte[] QUOTE = {'"'};
 
     private final byte[] json;
     private int position;
@@ -49,6 +53,97 @@ public final class JsonCursor {
         }
         position = end;
         return true;
+    }
+
+    /** Skips a bracket, or a text with its quotes, if it is the next token. */
+    boolean token(byte[] wanted) {
+        if (toToken() != wanted[0] || position + wanted.length > json.length) {
+            return false;
+        }
+        for (int i = 1; i < wanted.length; i++) {
+            if (json[position + i] != wanted[i]) {
+                return false;
+            }
+        }
+        position += wanted.length;
+        return true;
+    }
+
+    /** Skips the name of a field and its value. */
+    void skipField() {
+        require(toToken() == '"');
+        skipValue();
+        skipSpace();
+        require(skip(':'));
+        skipValue();
+    }
+
+    private void skipValue() {
+        int depth = 0;
+        do {
+            switch (toToken()) {
+                case '{', '[' -> depth++;
+                case '}', ']' -> depth--;
+                case '"' -> {
+                    for (position++; next() != '"'; position++) {
+                        position += next() == '\\' ? 1 : 0;
+                    }
+                }
+                default -> {
+                    while (position + 1 < json.length && ",]}".indexOf(json[position + 1]) < 0) {
+                        position++;
+                    }
+                }
+            }
+            position++;
+        } while (depth > 0);
+        require(depth == 0);
+    }
+
+    /** Reads the next value, a number that is not negative. */
+    long number() {
+        toToken();
+        long number = numberAfter(NOTHING);
+        require(number >= 0);
+        return number;
+    }
+
+    /** Reads the next value, an ID. */
+    Id id() {
+        toToken();
+        int at = idAfter(QUOTE);
+        require(at >= 0 && skip('"'));
+        return Id.parse(json, at);
+    }
+
+    /** Throws an {@link IllegalArgumentException}, as the methods for tokens and values do, unless the document is as expected. */
+    void require(boolean isExpected) {
+        if (!isExpected) {
+            throw new IllegalArgumentException("unexpected JSON at byte " + position);
+        }
+    }
+
+    /** Skips white space. */
+    void skipSpace() {
+        while (position < json.length && json[position] <= ' ') {
+            position++;
+        }
+    }
+
+    private byte toToken() {
+        for (int at = position; at < json.length; at++) {
+            byte next = json[at];
+            if (next != ',' && next != ':' && next > ' ') {
+                position = at;
+                return next;
+            }
+        }
+        throw new IllegalArgumentException("the JSON ends early");
+    }
+
+    private byte next() {
+        require(position < json.length);
+        return json[position];
     }
 
     /** Moves to the next occurrence of a character, or to the end, and returns that position. */

@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * The object files of one kind and namespace in the parent backup, by their numbers in the order of names. Most directories are unchanged,
- * and parsing their JSON into nodes would take a fifth of a backup's time. So only the fields that decide on reuse are read, from the exact
- * form in which {@link Tree} writes them. A file in any other form has no fingerprint here, and is decoded again. Not thread-safe.
+ * so only the fields that decide on reuse are read, from the exact form in which {@link Tree} writes them.
+ * A file in any other form has no fingerprint here, and is decoded again. Not thread-safe.
  */
 final class ParentDirectory {
     private static final byte[] START = JsonCursor.literal("{'nodes':[");
