@@ -100,20 +100,27 @@ class AwsProfilesTest {
     }
 
     @Test
-    void filesAreReadAsPeopleSaveThem() throws IOException {
-        for (byte[] bytes : List.of(
-                FILE.getBytes(StandardCharsets.UTF_8),
-                ("\uFEFF" + FILE).getBytes(StandardCharsets.UTF_8),
-                ("\uFEFF" + FILE).getBytes(StandardCharsets.UTF_16LE),
-                FILE.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8),
-                FILE.replace("aws", "  aws").getBytes(StandardCharsets.UTF_8),
-                ("  # mine\n " + FILE.replace("aws", "\taws")).getBytes(StandardCharsets.UTF_8),
-                ("[other]\n  s3 =\n    addressing_style = path\n  region = x\n" + FILE)
-                        .getBytes(StandardCharsets.UTF_8))) {
-            Files.write(folder.resolve("credentials"), bytes);
+    void filesAreReadWithEitherLineEnding() throws IOException {
+        for (String text :
+                List.of(FILE, FILE.replace("\n", "\r\n"), "[other]\ns3 =\n  addressing_style = path\n" + FILE)) {
+            Files.writeString(folder.resolve("credentials"), text);
             AwsCredentials credentials = atPrivateServer();
             assertThat(credentials.accessKeyId()).isEqualTo("AKIAEXAMPLE");
             assertThat(credentials.secretAccessKey()).isEqualTo("abc");
+        }
+    }
+
+    @Test
+    void aByteOrderMarkAndIndentationAreRefusedWithTheirCause() throws IOException {
+        for (byte[] bytes : List.of(
+                ("\uFEFF" + FILE).getBytes(StandardCharsets.UTF_8),
+                ("\uFEFF" + FILE).getBytes(StandardCharsets.UTF_16LE),
+                FILE.replace("aws", "  aws").getBytes(StandardCharsets.UTF_8),
+                ("  # mine\n " + FILE.replace("aws", "\taws")).getBytes(StandardCharsets.UTF_8))) {
+            Path file = Files.write(folder.resolve("credentials"), bytes);
+            assertThatThrownBy(AwsProfiles::read)
+                    .isInstanceOf(Problem.class)
+                    .hasMessageContainingAll(file.toString(), "indentation", "UTF-8 without a byte order mark");
         }
     }
 
