@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 
 /**
  * The commands that people wait for every day: {@code backup list} beside {@code restic snapshots} on the same repository, and {@code status}
- * of a healthy cluster beside the build in {@code JANGADA_BASELINE}, or else beside kubectl listing the names of the same objects.
+ * of a healthy cluster beside kubectl listing the names of the same objects. Both also take turns with the build in {@code JANGADA_BASELINE}.
  */
 final class EverydayBench {
     private static final int LISTED_BACKUPS = 7;
@@ -82,6 +82,10 @@ final class EverydayBench {
             BaselineBench.findLauncher().ifPresent(baseline -> {
                 var theirs = new RepositoryCommands(
                         baseline, ours.repository(), ours.password(), folder.resolve("baseline"));
+                compare(
+                        "`backup list` | baseline",
+                        () -> ours.run("backup", "list", settings),
+                        () -> theirs.run("backup", "list", settings));
                 compare("`status` | baseline", status, () -> theirs.run("status", settings));
             });
         } finally {

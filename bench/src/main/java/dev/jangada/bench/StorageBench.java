@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * SFTP, REST and rclone beside the real restic, whole processes on the same server. The files are large and cannot be compressed, so that
- * all their bytes reach the server. CPU time and memory leave out {@code rclone}, and restic's {@code ssh}.
+ * all their bytes reach the server. CPU time and memory leave out {@code rclone}, and restic's {@code ssh}. The build in {@code
+ * JANGADA_BASELINE} is a second peer; its variable must name the packaged {@code bin/jangada}.
  */
 final class StorageBench {
 
@@ -62,7 +63,7 @@ final class StorageBench {
                 Line far = Line.to(nas.server().port(), ROUND_TRIP);
                 StorageServer rest = StorageServer.rest(served)) {
             environment.putAll(StorageServer.withRclone(nas.home()));
-            System.out.println("| storage | work | restic: time / CPU / peak RSS | Jangada | time |");
+            System.out.println("| storage | work | peer: time / CPU / peak RSS | Jangada | time |");
             System.out.println("|---|---|---|---|---|");
             rows("SFTP", nas.url(place), nas.resticOptions(nas.server().port()));
             rows("SFTP, round trip of 30 ms", nas.url(place, far.port()), nas.resticOptions(far.port()));
@@ -73,15 +74,20 @@ final class StorageBench {
 
     private void rows(String storage, String url, List<String> options) throws IOException {
         List<List<CpuRun>> runs =
-                Stream.<List<CpuRun>>generate(ArrayList::new).limit(4).toList();
+                Stream.<List<CpuRun>>generate(ArrayList::new).limit(6).toList();
         Path out = folder.resolve("out");
         for (int round = 0; round < rounds; round++) {
             init();
             runs.get(0).add(restic(url, options, "backup", tree.toString()));
             runs.get(2).add(restic(url, options, "restore", "latest", "--target", emptied(out)));
+            for (Path baseline : BaselineBench.findLauncher().stream().toList()) {
+                init();
+                runs.get(4).add(jangada(baseline, "backup", "create", "write", url, tree.toString()));
+                runs.get(5).add(jangada(baseline, "volumes", "restore", "read", url, emptied(out)));
+            }
             init();
-            runs.get(1).add(jangada("backup", "create", "write", url, tree.toString()));
-            runs.get(3).add(jangada("volumes", "restore", "read", url, emptied(out)));
+            runs.get(1).add(jangada(jangada, "backup", "create", "write", url, tree.toString()));
+            runs.get(3).add(jangada(jangada, "volumes", "restore", "read", url, emptied(out)));
         }
         if (Files.mismatch(tree.resolve("noise-0"), out.resolve("noise-0")) >= 0
                 || Fillings.size(out) != Fillings.size(tree)) {
@@ -90,6 +96,10 @@ final class StorageBench {
         restic(url, options, "check", "--read-data");
         System.out.println(RepositoryBench.row(storage, "write", runs.get(0), runs.get(1)));
         System.out.println(RepositoryBench.row(storage, "read", runs.get(2), runs.get(3)));
+        if (BaselineBench.findLauncher().isPresent()) {
+            System.out.println(RepositoryBench.row(storage, "write, against the baseline", runs.get(4), runs.get(1)));
+            System.out.println(RepositoryBench.row(storage, "read, against the baseline", runs.get(5), runs.get(3)));
+        }
     }
 
     /** Both get a copy of one empty repository, so that deriving the key takes both as long. Nothing is left for the disk to write. */
@@ -110,8 +120,8 @@ final class StorageBench {
     }
 
     /** The commands themselves need a cluster. */
-    private CpuRun jangada(String... arguments) throws IOException {
-        return CpuRun.of(Launcher.command(jangada, RepositoryOnce.class, arguments), environment);
+    private CpuRun jangada(Path launcher, String... arguments) throws IOException {
+        return CpuRun.of(Launcher.command(launcher, RepositoryOnce.class, arguments), environment);
     }
 
     private CpuRun restic(String url, List<String> options, String... arguments) {
