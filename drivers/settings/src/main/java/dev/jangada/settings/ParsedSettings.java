@@ -2,10 +2,10 @@ package dev.jangada.settings;
 
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.ResticDuration;
 import dev.jangada.settings.messages.Mistake;
 import dev.jangada.settings.messages.Mistakes;
 import dev.jangada.settings.messages.SettingsMessage;
-import dev.jangada.settings.table.KeepWithin;
 import dev.jangada.settings.table.Setting;
 import dev.jangada.settings.table.TimeSpans;
 import java.nio.file.Path;
@@ -91,12 +91,8 @@ public final class ParsedSettings {
         checkMaxAge(here.instant(), warnings);
         Stream.concat(Stream.of(values), values.items(Setting.COPIES).stream())
                 .forEach(section -> section.all().forEach((setting, given) -> {
-                    if (given.value() instanceof KeepWithin age && age.looksLikeMinutes()) {
-                        warnings.add(
-                                given.line(),
-                                setting.key(),
-                                SettingsMessage.MONTHS_NOT_MINUTES,
-                                age.period().getMonths());
+                    if (given.value() instanceof ResticDuration age && age.looksLikeMinutes()) {
+                        warnings.add(given.line(), setting.key(), SettingsMessage.MONTHS_NOT_MINUTES, age.months());
                     }
                 }));
         return warnings.inOrder();

@@ -1,6 +1,6 @@
 package dev.jangada.settings;
 
-import dev.jangada.settings.table.KeepWithin;
+import dev.jangada.problem.ResticDuration;
 import dev.jangada.settings.table.Setting;
 import java.util.List;
 import java.util.Optional;
@@ -25,26 +25,27 @@ public record RetentionSettings(
         int keepWeekly,
         int keepMonthly,
         int keepYearly,
-        Optional<KeepWithin> keepWithin,
+        Optional<ResticDuration> keepWithin,
         List<String> keepTags,
-        Optional<KeepWithin> keepChanges) {
+        Optional<ResticDuration> keepChanges) {
 
-    private static final KeepWithin RECENT = KeepWithin.parse("48h");
+    private static final ResticDuration RECENT = ResticDuration.parse("48h");
 
     public RetentionSettings {
         keepTags = List.copyOf(keepTags);
     }
 
     /** How long the nightly run keeps recorded changes. */
-    public KeepWithin keepChangesOrDefault() {
-        return keepChanges.orElseGet(() -> KeepWithin.parse(SettingValues.fallback(Setting.RETENTION_KEEP_CHANGES)));
+    public ResticDuration keepChangesOrDefault() {
+        return keepChanges.orElseGet(
+                () -> ResticDuration.parse(SettingValues.fallback(Setting.RETENTION_KEEP_CHANGES)));
     }
 
     /**
      * The age up to which all backups are kept. A rule by days or longer periods keeps only the newest backup of today, which may have stored a
      * mistake, so it gets a default.
      */
-    public Optional<KeepWithin> keepWithinOrDefault() {
+    public Optional<ResticDuration> keepWithinOrDefault() {
         return keepWithin.or(
                 () -> Optional.of(RECENT).filter(_ -> (keepDaily | keepWeekly | keepMonthly | keepYearly) != 0));
     }

@@ -17,9 +17,9 @@ import static dev.jangada.settings.table.Setting.VOLUME_JOBS_PARALLEL;
 
 import dev.jangada.kube.model.FieldSelector;
 import dev.jangada.kube.model.LabelSelector;
+import dev.jangada.problem.ResticDuration;
 import dev.jangada.settings.table.ByteRate;
 import dev.jangada.settings.table.Cadence;
-import dev.jangada.settings.table.KeepWithin;
 import dev.jangada.settings.table.Setting;
 import dev.jangada.settings.table.TimeSpans;
 import java.nio.file.Path;
@@ -235,9 +235,9 @@ final class SettingValues {
                 count(RETENTION_KEEP_WEEKLY),
                 count(RETENTION_KEEP_MONTHLY),
                 count(RETENTION_KEEP_YEARLY),
-                as(RETENTION_KEEP_WITHIN, KeepWithin.class),
+                as(RETENTION_KEEP_WITHIN, ResticDuration.class),
                 list(RETENTION_KEEP_TAGS),
-                as(RETENTION_KEEP_CHANGES, KeepWithin.class));
+                as(RETENTION_KEEP_CHANGES, ResticDuration.class));
     }
 
     private ScheduleSettings schedule() {

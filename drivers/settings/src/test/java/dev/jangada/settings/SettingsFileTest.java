@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.ResticDuration;
 import dev.jangada.problem.SavedForm;
 import dev.jangada.settings.messages.Mistake;
 import dev.jangada.settings.table.Cadence;
-import dev.jangada.settings.table.KeepWithin;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.Period;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -102,15 +101,7 @@ class SettingsFileTest {
         assertThat(settings.selection().selector()).hasToString("a=b");
         assertThat(settings.retention())
                 .isEqualTo(new RetentionSettings(
-                        3,
-                        0,
-                        7,
-                        0,
-                        0,
-                        0,
-                        Optional.of(new KeepWithin(Period.of(1, 0, 2), 0)),
-                        List.of("x"),
-                        Optional.empty()));
+                        3, 0, 7, 0, 0, 0, Optional.of(new ResticDuration(1, 0, 2, 0)), List.of("x"), Optional.empty()));
         assertThat(settings.schedule())
                 .isEqualTo(new ScheduleSettings(
                         "daily",

@@ -1,10 +1,10 @@
 package dev.jangada.cli.evidence;
 
-import dev.jangada.backup.retention.ResticDuration;
 import dev.jangada.backup.retention.RetentionPeriod;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.ResticDuration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -83,7 +83,7 @@ public final class RetentionOptions {
             }
             String age = age(bucket);
             if (age != null) {
-                policy = policy.keepWithin(bucket, ResticDuration.parse(age));
+                policy = policy.keepWithin(bucket, duration(age));
             }
         }
         for (String tag : tags) {
@@ -126,5 +126,13 @@ public final class RetentionOptions {
             case MONTHLY -> withinMonthly;
             case YEARLY -> withinYearly;
         };
+    }
+
+    private static ResticDuration duration(String age) {
+        try {
+            return ResticDuration.parse(age);
+        } catch (IllegalArgumentException e) {
+            throw new Problem(e, ExitCode.USAGE, EvidenceCommandMessage.NOT_AN_AGE, age);
+        }
     }
 }

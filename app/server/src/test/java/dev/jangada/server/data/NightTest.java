@@ -8,13 +8,13 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.operations.browse.BackupCondition;
 import dev.jangada.operations.browse.BackupState;
+import dev.jangada.problem.ResticDuration;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.server.data.Night.State;
 import dev.jangada.settings.RetentionSettings;
 import dev.jangada.settings.ScheduleSettings;
 import dev.jangada.settings.Settings;
-import dev.jangada.settings.table.KeepWithin;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,13 +153,13 @@ class NightTest {
         backups.removeIf(one -> one.backup().time().toString().startsWith("2026-12-08"));
         for (RetentionSettings keeping : List.of(
                 new RetentionSettings(
-                        0, 0, 0, 0, 0, 0, Optional.of(KeepWithin.parse("14d")), List.of(), Optional.empty()),
+                        0, 0, 0, 0, 0, 0, Optional.of(ResticDuration.parse("14d")), List.of(), Optional.empty()),
                 new RetentionSettings(0, 14, 0, 0, 0, 0, Optional.empty(), List.of(), Optional.empty()))) {
             assertThat(on(nights(backups, List.of(), keeping), "2026-12-08")).isEqualTo(State.MISSING);
         }
         for (RetentionSettings removing : List.of(
                 new RetentionSettings(
-                        0, 0, 0, 0, 0, 0, Optional.of(KeepWithin.parse("7d")), List.of(), Optional.empty()),
+                        0, 0, 0, 0, 0, 0, Optional.of(ResticDuration.parse("7d")), List.of(), Optional.empty()),
                 new RetentionSettings(0, 7, 0, 0, 0, 0, Optional.empty(), List.of(), Optional.empty()))) {
             assertThat(on(nights(backups, List.of(), removing), "2026-12-08")).isEqualTo(State.REMOVED);
         }

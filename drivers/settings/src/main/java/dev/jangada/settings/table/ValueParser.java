@@ -7,6 +7,7 @@ import dev.jangada.kube.model.LabelSelector;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.OnOff;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.ResticDuration;
 import dev.jangada.settings.messages.Mistakes;
 import dev.jangada.settings.messages.SettingsMessage;
 import dev.jangada.settings.yaml.YamlValue;
@@ -46,7 +47,7 @@ public final class ValueParser {
      * Converts the value of a setting that is not a section.
      *
      * @return a {@code String}, {@code Path}, {@code Integer} or {@code List<String>}, {@code Duration},
-     *     {@code KeepWithin} or {@code Cadence}, as the type requires; empty if there is a mistake
+     *     {@code ResticDuration} or {@code Cadence}, as the type requires; empty if there is a mistake
      */
     public Optional<Object> parse(Setting setting, YamlValue value) {
         return switch (value) {
@@ -132,7 +133,7 @@ public final class ValueParser {
                         case PATH, SECRET_FILE, URL_FILE -> paths.resolve(text);
                         case PATH_OR_NONE -> text.equals("none") ? Optional.empty() : Optional.of(paths.resolve(text));
                         case REPOSITORY -> repository(text);
-                        case PERIOD -> KeepWithin.parse(text);
+                        case PERIOD -> ResticDuration.parse(text);
                         case TIME_SPAN, TIME_SPAN_OR_NONE -> TimeSpans.parse(text);
                         case CADENCE -> Cadence.parse(text);
                         case ENDPOINTS, URL -> endpoint(text);

@@ -2,8 +2,8 @@ package dev.jangada.settings.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.problem.ResticDuration;
 import java.time.Duration;
-import java.time.Period;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,9 +37,11 @@ class TimesTest {
                     .as("seed %s", seed)
                     .isEqualTo(span);
 
-            var within = new KeepWithin(
-                    Period.of(random.nextInt(10), random.nextInt(30), random.nextInt(400)), 1 + random.nextInt(99));
-            assertThat(KeepWithin.parse(within.toString())).as("seed %s", seed).isEqualTo(within);
+            var within = new ResticDuration(
+                    random.nextInt(10), random.nextInt(30), random.nextInt(400), 1 + random.nextInt(99));
+            assertThat(ResticDuration.parse(within.toString()))
+                    .as("seed %s", seed)
+                    .isEqualTo(within);
         }
     }
 

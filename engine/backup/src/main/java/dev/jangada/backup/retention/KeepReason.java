@@ -3,6 +3,7 @@ package dev.jangada.backup.retention;
 import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.ResticDuration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

@@ -4,6 +4,7 @@ import dev.jangada.backup.changes.ChangeExpiry;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.ResticDuration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -3,7 +3,6 @@ package dev.jangada.backup.retention;
 import dev.jangada.problem.Message;
 
 enum RetentionMessage implements Message {
-    NOT_AN_AGE,
     LAST_VERIFIED_STAYS,
     LAST_COMPLETE_STAYS,
     LAST_STAYS,

@@ -1,5 +1,6 @@
 package dev.jangada.backup.retention;
 
+import dev.jangada.problem.ResticDuration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;

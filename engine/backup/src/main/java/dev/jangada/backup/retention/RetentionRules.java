@@ -1,6 +1,7 @@
 package dev.jangada.backup.retention;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.problem.ResticDuration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;

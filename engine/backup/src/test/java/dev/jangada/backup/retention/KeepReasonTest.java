@@ -6,6 +6,7 @@ import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
+import dev.jangada.problem.ResticDuration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

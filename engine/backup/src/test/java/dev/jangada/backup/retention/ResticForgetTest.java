@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.play.PlainRepository;
+import dev.jangada.problem.ResticDuration;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.LocalBackend;
 import dev.jangada.repository.documents.EncryptedFiles;

@@ -1,6 +1,5 @@
 package dev.jangada.operations.access;
 
-import dev.jangada.backup.retention.ResticDuration;
 import dev.jangada.backup.retention.RetentionPeriod;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.settings.RetentionSettings;
@@ -13,9 +12,7 @@ public final class ConfiguredRetention {
 
     /** The policy of the nightly run, in which recorded changes expire by default. */
     public static RetentionPolicy nightly(RetentionSettings settings) {
-        return of(settings)
-                .keepChanges(
-                        ResticDuration.parse(settings.keepChangesOrDefault().toString()));
+        return of(settings).keepChanges(settings.keepChangesOrDefault());
     }
 
     /** The rules that are set. Without {@code keepChanges} no changes expire, because the nightly run may have other settings. */
@@ -28,13 +25,11 @@ public final class ConfiguredRetention {
                 .keep(RetentionPeriod.MONTHLY, settings.keepMonthly())
                 .keep(RetentionPeriod.YEARLY, settings.keepYearly());
         if (settings.keepChanges().isPresent()) {
-            policy = policy.keepChanges(
-                    ResticDuration.parse(settings.keepChanges().get().toString()));
+            policy = policy.keepChanges(settings.keepChanges().get());
         }
         if (settings.keepWithinOrDefault().isPresent()) {
             policy = policy.keepWithin(
-                    RetentionPeriod.LAST,
-                    ResticDuration.parse(settings.keepWithinOrDefault().get().toString()));
+                    RetentionPeriod.LAST, settings.keepWithinOrDefault().get());
         }
         for (String tag : settings.keepTags()) {
             policy = policy.keepTagged(Set.of(tag));

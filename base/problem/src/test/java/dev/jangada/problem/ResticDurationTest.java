@@ -1,10 +1,8 @@
-package dev.jangada.backup.retention;
+package dev.jangada.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.problem.ExitCode;
-import dev.jangada.problem.Problem;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -36,11 +34,8 @@ class ResticDurationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "7", "d", "-1d", "0w", "0d", "1d 2h", "9999999d", "1,5d"})
-    void anythingElseIsTheUsersMistake(String text) {
-        assertThatThrownBy(() -> ResticDuration.parse(text))
-                .isInstanceOfSatisfying(
-                        Problem.class, problem -> assertThat(problem.exitCode()).isEqualTo(ExitCode.USAGE))
-                .hasMessageContaining("1y5m7d2h");
+    void anythingElseIsRefused(String text) {
+        assertThatThrownBy(() -> ResticDuration.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
     /** Expected moments: Go 1.19's {@code time.AddDate} and {@code Add} on the same values. */

@@ -1,7 +1,5 @@
-package dev.jangada.backup.retention;
+package dev.jangada.problem;
 
-import dev.jangada.problem.ExitCode;
-import dev.jangada.problem.Problem;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -19,6 +17,7 @@ import java.util.regex.Pattern;
  */
 public record ResticDuration(int years, int months, int days, int hours) {
 
+    private static final int MAX_USUAL_MONTHS = 24;
     private static final Pattern PART = Pattern.compile("([0-9]{1,6})([ymwdh])");
     private static final Pattern WHOLE = Pattern.compile("(?:[0-9]{1,6}[ymwdh])+");
 
@@ -32,7 +31,7 @@ public record ResticDuration(int years, int months, int days, int hours) {
     /**
      * Parses a user's input. If a unit occurs twice, the last one counts, as in restic. Weeks, which restic lacks, become days.
      *
-     * @throws Problem with {@link ExitCode#USAGE} if it is not a duration, or zero
+     * @throws IllegalArgumentException if it is not a duration, or zero
      */
     public static ResticDuration parse(String text) {
         int years = 0;
@@ -42,7 +41,7 @@ public record ResticDuration(int years, int months, int days, int hours) {
         int hours = 0;
         String trimmed = text.trim();
         if (!WHOLE.matcher(trimmed).matches()) {
-            throw notAnAge(text);
+            throw new IllegalArgumentException(text);
         }
         for (Matcher part = PART.matcher(trimmed); part.find(); ) {
             int number = Integer.parseInt(part.group(1));
@@ -54,15 +53,12 @@ public record ResticDuration(int years, int months, int days, int hours) {
                 default -> hours = number;
             }
         }
-        days += 7 * weeks;
-        if (years + months + days + hours == 0) {
-            throw notAnAge(text);
-        }
-        return new ResticDuration(years, months, days, hours);
+        return new ResticDuration(years, months, days + 7 * weeks, hours);
     }
 
-    private static Problem notAnAge(String text) {
-        return new Problem(ExitCode.USAGE, RetentionMessage.NOT_AN_AGE, text);
+    /** Whether {@code m} was probably meant as minutes, as in other settings. More than 24 months are usually written as years. */
+    public boolean looksLikeMinutes() {
+        return months > MAX_USUAL_MONTHS && years + days + hours == 0;
     }
 
     /**
