@@ -1,5 +1,6 @@
 package dev.jangada.hosts;
 
+import dev.jangada.files.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,7 +19,7 @@ public record SshCommand(List<String> words, boolean isRoot) {
 
     /** The line that logs in, such as {@code ssh -p 2222 admin@10.0.0.1}. */
     public String login() {
-        return CommandLine.of(words);
+        return Shell.line(words);
     }
 
     /** The line that runs a command as root, such as {@code ssh -t admin@10.0.0.1 sudo systemctl start etcd}. */
@@ -30,7 +31,7 @@ public record SshCommand(List<String> words, boolean isRoot) {
             line.add("sudo");
         }
         // Quoted twice: the local shell reads the line, and then the login shell on the host.
-        Stream.of(command).map(CommandLine::quoted).forEach(line::add);
-        return CommandLine.of(line);
+        Stream.of(command).map(Shell::word).forEach(line::add);
+        return Shell.line(line);
     }
 }

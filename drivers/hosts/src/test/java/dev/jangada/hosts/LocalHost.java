@@ -1,5 +1,6 @@
 package dev.jangada.hosts;
 
+import dev.jangada.files.Shell;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
@@ -42,7 +43,7 @@ public final class LocalHost implements ConnectedHost {
     @Override
     public CommandResult run(Command command, OutputStream output) {
         var words = new ArrayList<>(before);
-        words.addAll(List.of("sh", "-c", CommandLine.of(command.words())));
+        words.addAll(List.of("sh", "-c", Shell.line(command.words())));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Process process = new ProcessBuilder(words).start();
             Future<?> feeding = null;

@@ -1,8 +1,7 @@
 package dev.jangada.settings;
 
+import dev.jangada.files.ChildProcess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -41,18 +39,13 @@ public final class CalendarCheck {
      */
     public static Optional<String> refusal(String event) {
         try {
-            Process process = new ProcessBuilder("systemd-analyze", "calendar", event)
-                    .redirectErrorStream(true)
-                    .redirectInput(Path.of("/dev/null").toFile())
-                    .start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            ChildProcess.Result result = ChildProcess.run(List.of("systemd-analyze", "calendar", event));
             // Old versions do not have the command, and fail too.
-            return process.waitFor() != 0 && said.contains("calendar spec") ? Optional.of(said) : Optional.empty();
+            return result.exit() != 0 && result.output().contains("calendar spec")
+                    ? Optional.of(result.output())
+                    : Optional.empty();
         } catch (IOException notHere) {
             return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted while systemd-analyze ran");
         }
     }
 

@@ -5,7 +5,7 @@ import dev.jangada.cli.common.Confirmation;
 import dev.jangada.cli.common.DryRunOption;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.hosts.CommandLine;
+import dev.jangada.files.Shell;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.images.BackupImages;
 import dev.jangada.operations.images.WaitingPods;
@@ -85,7 +85,7 @@ final class ImagesImportCommand implements Callable<Integer> {
             terminal.say(ImagesCommandMessage.PUSH_AND_MAP);
             Stream.of(
                             source.exportCommand(jangada, name),
-                            CommandLine.of(List.of(
+                            Shell.line(List.of(
                                     "skopeo",
                                     "copy",
                                     "docker-archive:images.tar:" + (name.contains("@") ? "@0" : name),

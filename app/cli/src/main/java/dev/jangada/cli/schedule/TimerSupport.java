@@ -5,6 +5,7 @@ import dev.jangada.backup.schedule.UnitOptions.Scope;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.ShellWords;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.files.ChildProcess;
 import dev.jangada.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,16 +58,13 @@ public final class TimerSupport {
     }
 
     /** Lets the units of a user run after logout and at boot. Returns whether they do. */
-    public boolean keepRunning() throws InterruptedException {
+    public boolean keepRunning() {
         if (scope == Scope.SYSTEM || Systemd.lingers()) {
             return true;
         }
         try {
-            return new ProcessBuilder("loginctl", "--no-ask-password", "enable-linger")
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start()
-                            .waitFor()
+            return ChildProcess.run(List.of("loginctl", "--no-ask-password", "enable-linger"))
+                            .exit()
                     == 0;
         } catch (IOException notInstalled) {
             return false;

@@ -1,14 +1,12 @@
 package dev.jangada.cli.serve;
 
-import dev.jangada.files.UserEnvironment;
+import dev.jangada.files.ChildProcess;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A command that reads a source through the server: kubectl, or a shell in which every Kubernetes client does.
@@ -19,33 +17,23 @@ import java.util.concurrent.TimeUnit;
  */
 record ClientCommand(List<String> words, KubeconfigFolder folder, String source) {
 
-    private static final int SECONDS_TO_END = 5;
-
     /**
      * Runs the command on the user's terminal.
      *
      * @return its exit code
      */
     int run() {
-        var builder = new ProcessBuilder(words).inheritIO();
+        ProcessBuilder builder = ChildProcess.command(words).inheritIO();
         prepare(builder.environment());
-        Process process;
-        try {
-            process = builder.start();
+        try (var child = new ChildProcess(builder.start())) {
+            return child.await();
         } catch (IOException e) {
             throw new Problem(
                     e, ExitCode.USAGE, ServeMessage.COMMAND_NOT_STARTED, words.getFirst(), FileFailure.reason(e));
         }
-        try {
-            return process.waitFor();
-        } catch (InterruptedException e) {
-            end(process);
-            throw new CancellationException("interrupted while " + words.getFirst() + " ran");
-        }
     }
 
     private void prepare(Map<String, String> environment) {
-        UserEnvironment.prepareForChild(environment);
         environment.put("KUBECONFIG", folder.kubeconfig().toString());
         // Else kubectl keeps a folder in the user's cache for every server there ever was.
         environment.put("KUBECACHEDIR", folder.cache().toString());
@@ -55,18 +43,6 @@ record ClientCommand(List<String> words, KubeconfigFolder folder, String source)
         // Python's client sends requests for this machine to a proxy too.
         for (String exception : List.of("NO_PROXY", "no_proxy")) {
             environment.merge(exception, "127.0.0.1", (known, more) -> known.isEmpty() ? more : known + "," + more);
-        }
-    }
-
-    private static void end(Process process) {
-        process.destroy();
-        try {
-            if (!process.waitFor(SECONDS_TO_END, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-            }
-        } catch (InterruptedException e) {
-            process.destroyForcibly();
-            Thread.currentThread().interrupt();
         }
     }
 }

@@ -13,7 +13,7 @@ class ShellWordsTest {
     @Test
     void onlyWhatAShellWouldChangeIsQuoted() {
         assertThat(ShellWords.of(List.of("live:kind-a", "-n", "shop,web", "app in (a, b)", "it's", "")))
-                .isEqualTo("live:kind-a -n shop,web 'app in (a, b)' 'it'\\''s' ''");
+                .isEqualTo("live:kind-a -n shop,web 'app in (a, b)' 'it'\"'\"'s' ''");
     }
 
     @Test

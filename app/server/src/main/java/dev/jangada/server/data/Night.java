@@ -6,6 +6,7 @@ import dev.jangada.settings.ScheduleSettings;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.Period;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -106,7 +107,8 @@ public record Night(LocalDate date, State state, Optional<ListedBackup> backup) 
                 .keepWithinOrDefault()
                 .flatMap(age -> kept.stream()
                         .max(Comparator.naturalOrder())
-                        .map(newest -> newest.minus(age.period()).minusDays(age.hours() / HOURS)))
+                        .map(newest -> newest.minus(Period.of(age.years(), age.months(), age.days()))
+                                .minusDays(age.hours() / HOURS)))
                 .filter(date::isAfter)
                 .isPresent();
         return retention.isEmpty()

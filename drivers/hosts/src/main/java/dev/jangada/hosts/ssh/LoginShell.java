@@ -1,6 +1,6 @@
 package dev.jangada.hosts.ssh;
 
-import dev.jangada.hosts.CommandLine;
+import dev.jangada.files.Shell;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,12 +30,12 @@ final class LoginShell {
      * @param mark printed to standard output and standard error just before the command starts; see {@link Greeting}
      */
     static String line(List<String> words, String mark) {
-        String print = CommandLine.of(List.of("printf", "%s", mark));
-        String script = QUIET_ENVIRONMENT + print + "; " + print + " >&2; exec " + CommandLine.of(words);
+        String print = Shell.line(List.of("printf", "%s", mark));
+        String script = QUIET_ENVIRONMENT + print + "; " + print + " >&2; exec " + Shell.line(words);
         String encoded = UNPORTABLE
                 .matcher(script)
                 .replaceAll(found -> Matcher.quoteReplacement(
                         "\\0%03o".formatted((int) found.group().charAt(0))));
-        return CommandLine.of(List.of("exec", "/bin/sh", "-c", DECODE_AND_RUN, "sh", encoded));
+        return Shell.line(List.of("exec", "/bin/sh", "-c", DECODE_AND_RUN, "sh", encoded));
     }
 }

@@ -1,6 +1,6 @@
 package dev.jangada.hosts.ssh;
 
-import dev.jangada.hosts.CommandLine;
+import dev.jangada.files.Shell;
 import dev.jangada.hosts.SshCommand;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.ssh.SshOptions.Value;
@@ -65,6 +65,6 @@ public final class SshCommands {
         // Unlike -J, this form can name the key for the bastion.
         var words = new ArrayList<>(of(bastion.get(), Optional.empty()).words());
         words.addAll(1, List.of("-W", "[%h]:%p"));
-        return List.of("-o", "ProxyCommand=" + CommandLine.of(words));
+        return List.of("-o", "ProxyCommand=" + Shell.line(words));
     }
 }

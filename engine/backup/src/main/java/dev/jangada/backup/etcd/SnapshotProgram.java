@@ -1,6 +1,7 @@
 package dev.jangada.backup.etcd;
 
 import dev.jangada.backup.messages.BackupMessage;
+import dev.jangada.files.ChildProcess;
 import dev.jangada.files.UserEnvironment;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 
 /**
  * The user's program that provides a snapshot.
@@ -46,17 +46,15 @@ public record SnapshotProgram(List<String> words, Duration timeout) implements S
     @Override
     public void writeTo(Path file) throws IOException {
         Path errors = file.resolveSibling("errors");
-        var builder = new ProcessBuilder(words.stream()
+        ProcessBuilder builder = ChildProcess.command(words.stream()
                         .map(word -> word.replace(FILE, file.toString()))
                         .toList())
-                .redirectInput(Path.of("/dev/null").toFile())
                 .redirectOutput(
                         words.stream().anyMatch(word -> word.contains(FILE))
                                 ? ProcessBuilder.Redirect.DISCARD
                                 : ProcessBuilder.Redirect.to(file.toFile()))
                 .redirectError(errors.toFile());
         UserEnvironment.removeSecrets(builder.environment());
-        UserEnvironment.prepareForChild(builder.environment());
         int exit = run(builder);
         if (exit != 0) {
             throw new Problem(ExitCode.FAILED, BackupMessage.SNAPSHOT_PROGRAM_FAILED, name(), exit, lastLine(errors));
@@ -67,24 +65,13 @@ public record SnapshotProgram(List<String> words, Duration timeout) implements S
     }
 
     private int run(ProcessBuilder builder) {
-        Process process;
-        try {
-            process = builder.start();
+        try (var child = new ChildProcess(builder.start())) {
+            return child.await(timeout)
+                    .orElseThrow(
+                            () -> new Problem(ExitCode.FAILED, BackupMessage.SNAPSHOT_PROGRAM_HANGS, name(), timeout));
         } catch (IOException e) {
             throw new Problem(
                     e, ExitCode.FAILED, BackupMessage.SNAPSHOT_PROGRAM_NOT_STARTED, name(), FileFailure.reason(e));
-        }
-        try {
-            if (!process.waitFor(timeout)) {
-                throw new Problem(ExitCode.FAILED, BackupMessage.SNAPSHOT_PROGRAM_HANGS, name(), timeout);
-            }
-            return process.exitValue();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted while " + name() + " ran");
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.jangada.backup.schedule;
 
+import dev.jangada.files.Shell;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.util.ArrayList;
@@ -41,12 +42,8 @@ public final class CrontabLine {
         words.add(order.program().toString());
         words.addAll(order.arguments());
         // cron turns a percent sign into a newline, even inside quotes.
-        String command = words.stream().map(CrontabLine::quoted).collect(Collectors.joining(" "));
+        String command = Shell.line(words);
         return fields(order.calendar()) + " " + command.replace("%", "\\%");
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[A-Za-z0-9_./:=@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** Minute, hour, day of month, month, day of week. */

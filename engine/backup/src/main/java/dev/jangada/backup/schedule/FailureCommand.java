@@ -1,17 +1,19 @@
 package dev.jangada.backup.schedule;
 
+import dev.jangada.files.ChildProcess;
 import dev.jangada.files.UserEnvironment;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.OptionalInt;
 
 /**
  * Runs the user's program after a scheduled run has failed.
@@ -23,8 +25,6 @@ public record FailureCommand(List<String> words, Duration timeout) {
 
     /** The default time limit. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
-
-    private static final Duration LAST_BREATH = Duration.ofSeconds(5);
 
     public FailureCommand {
         words = List.copyOf(words);
@@ -57,50 +57,25 @@ public record FailureCommand(List<String> words, Duration timeout) {
                 "JANGADA_STATUS_FILE", statusFile.toString());
     }
 
-    private Optional<Problem> run(Map<String, String> told) {
-        var builder = new ProcessBuilder(words)
-                .inheritIO()
-                .redirectInput(Path.of("/dev/null").toFile());
+    private Optional<Problem> run(Map<String, String> variables) {
+        String program = words.getFirst();
+        ProcessBuilder builder =
+                ChildProcess.command(words).redirectOutput(Redirect.INHERIT).redirectError(Redirect.INHERIT);
         UserEnvironment.removeSecrets(builder.environment());
-        UserEnvironment.prepareForChild(builder.environment());
-        builder.environment().putAll(told);
-        Process process;
-        try {
-            process = builder.start();
+        builder.environment().putAll(variables);
+        try (var child = new ChildProcess(builder.start())) {
+            OptionalInt exit = child.await(timeout);
+            if (exit.isEmpty()) {
+                return Optional.of(new Problem(
+                        ExitCode.FAILED, ScheduleMessage.FAILURE_COMMAND_HANGS, program, timeout.toSeconds()));
+            }
+            return exit.getAsInt() == 0
+                    ? Optional.empty()
+                    : Optional.of(new Problem(
+                            ExitCode.FAILED, ScheduleMessage.FAILURE_COMMAND_FAILED, program, exit.getAsInt()));
         } catch (IOException e) {
             return Optional.of(new Problem(
-                    e,
-                    ExitCode.FAILED,
-                    ScheduleMessage.FAILURE_COMMAND_NOT_STARTED,
-                    words.getFirst(),
-                    FileFailure.reason(e)));
-        }
-        try {
-            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                end(process);
-                return Optional.of(new Problem(
-                        ExitCode.FAILED, ScheduleMessage.FAILURE_COMMAND_HANGS, words.getFirst(), timeout.toSeconds()));
-            }
-        } catch (InterruptedException e) {
-            process.destroyForcibly();
-            Thread.currentThread().interrupt();
-            throw new java.util.concurrent.CancellationException("interrupted while the failure was told");
-        }
-        return process.exitValue() == 0
-                ? Optional.empty()
-                : Optional.of(new Problem(
-                        ExitCode.FAILED,
-                        ScheduleMessage.FAILURE_COMMAND_FAILED,
-                        words.getFirst(),
-                        process.exitValue()));
-    }
-
-    private static void end(Process process) throws InterruptedException {
-        process.descendants().forEach(ProcessHandle::destroy);
-        process.destroy();
-        if (!process.waitFor(LAST_BREATH.toMillis(), TimeUnit.MILLISECONDS)) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly().waitFor();
+                    e, ExitCode.FAILED, ScheduleMessage.FAILURE_COMMAND_NOT_STARTED, program, FileFailure.reason(e)));
         }
     }
 }

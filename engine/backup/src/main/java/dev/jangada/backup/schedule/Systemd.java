@@ -1,6 +1,7 @@
 package dev.jangada.backup.schedule;
 
 import dev.jangada.backup.schedule.UnitOptions.Scope;
+import dev.jangada.files.ChildProcess;
 import dev.jangada.files.Directories;
 import dev.jangada.files.UserFolders;
 import dev.jangada.problem.ExitCode;
@@ -17,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -83,24 +83,12 @@ public record Systemd(Scope scope, Path directory, Path stamps, Path systemctl) 
         }
         command.addAll(List.of("--quiet", "--wait", "--collect", program.toString(), "--version"));
         try {
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectInput(Path.of("/dev/null").toFile())
-                    .start();
-            if (process.waitFor() == EXIT_EXEC) {
+            if (ChildProcess.run(command).exit() == EXIT_EXEC) {
                 throw new Problem(ExitCode.FAILED, ScheduleMessage.PROGRAM_NOT_STARTED, program);
             }
         } catch (IOException notThere) {
             return;
-        } catch (InterruptedException e) {
-            throw interrupted();
         }
-    }
-
-    private static CancellationException interrupted() {
-        Thread.currentThread().interrupt();
-        return new CancellationException("interrupted while talking to systemd");
     }
 
     /**
@@ -364,25 +352,19 @@ public record Systemd(Scope scope, Path directory, Path stamps, Path systemctl) 
         }
         command.addAll(List.of(words));
         try {
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectInput(Path.of("/dev/null").toFile())
-                    .start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            int exit = process.waitFor();
-            if (exit != 0) {
+            ChildProcess.Result result = ChildProcess.run(command);
+            String said = result.output();
+            if (result.exit() != 0) {
                 throw new Problem(
                         ExitCode.FAILED,
                         ScheduleMessage.SYSTEMCTL_FAILED,
                         String.join(" ", command),
-                        exit,
+                        result.exit(),
                         said.isEmpty() || said.endsWith(".") ? said : said + ".");
             }
             return said;
         } catch (IOException e) {
             throw new Problem(e, ExitCode.FAILED, ScheduleMessage.SYSTEMCTL_MISSING, systemctl, FileFailure.reason(e));
-        } catch (InterruptedException e) {
-            throw interrupted();
         }
     }
 }

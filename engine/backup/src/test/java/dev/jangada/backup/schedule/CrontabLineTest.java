@@ -95,7 +95,7 @@ class CrontabLineTest {
                 Scope.USER);
         assertThat(CrontabLine.of(order))
                 .isEqualTo(
-                        "30 2 * * * '/opt/my jangada/bin/jangada' --config '/etc/100\\%/it'\\''s.yaml' schedule run");
+                        "30 2 * * * '/opt/my jangada/bin/jangada' --config '/etc/100\\%/it'\"'\"'s.yaml' schedule run");
     }
 
     /** When the real systemd says that a calendar event elapses. */

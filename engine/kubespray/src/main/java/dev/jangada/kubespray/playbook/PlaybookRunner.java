@@ -3,6 +3,7 @@ package dev.jangada.kubespray.playbook;
 import dev.jangada.files.AtomicFile;
 import dev.jangada.files.Directories;
 import dev.jangada.files.PrivateFiles;
+import dev.jangada.files.Shell;
 import dev.jangada.kubespray.Tables;
 import dev.jangada.kubespray.toolchain.Toolchain;
 import dev.jangada.problem.ExitCode;
@@ -151,7 +152,7 @@ public final class PlaybookRunner {
         variables.put("ANSIBLE_CACHE_PLUGIN_CONNECTION", cache.toString());
         variables.put("ANSIBLE_HOST_KEY_CHECKING", "True");
         String configuration = SshHome.configuration(home, ACCOUNT_HOME, folder)
-                .map(file -> " -F '" + file.toString().replace("'", "'\\''") + "'")
+                .map(file -> " -F " + Shell.word(file.toString()))
                 .orElse("");
         // A host that has died is noticed after two minutes. Otherwise, ssh would wait for hours.
         variables.put(

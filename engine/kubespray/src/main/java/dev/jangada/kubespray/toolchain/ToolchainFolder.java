@@ -1,7 +1,7 @@
 package dev.jangada.kubespray.toolchain;
 
 import dev.jangada.files.PrivateFiles;
-import dev.jangada.hosts.CommandLine;
+import dev.jangada.files.Shell;
 import dev.jangada.kubespray.mirror.MirrorVariables;
 import dev.jangada.kubespray.release.KubesprayRelease;
 import dev.jangada.problem.ExitCode;
@@ -79,7 +79,7 @@ public final class ToolchainFolder {
                     ExitCode.REFUSED,
                     ToolchainMessage.COMMIT_NEEDED,
                     release,
-                    CommandLine.of(List.of(
+                    Shell.line(List.of(
                             "git", "ls-remote", Checkout.shown(settings.url()), "v" + release, "v" + release + "^{}")));
         }
         try {

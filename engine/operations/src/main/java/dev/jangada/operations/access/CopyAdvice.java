@@ -1,6 +1,6 @@
 package dev.jangada.operations.access;
 
-import dev.jangada.hosts.CommandLine;
+import dev.jangada.files.Shell;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
@@ -88,7 +88,7 @@ public record CopyAdvice(UserSettings settings) {
                         member ->
                                 words.addAll(List.of("--fleet", absolute(member.fleet()), "--cluster", member.name())),
                         () -> settings.path().ifPresent(file -> words.addAll(List.of("--config", absolute(file)))));
-        return CommandLine.of(words);
+        return Shell.line(words);
     }
 
     private static String absolute(Path path) {

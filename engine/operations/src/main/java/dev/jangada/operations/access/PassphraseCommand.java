@@ -1,20 +1,17 @@
 package dev.jangada.operations.access;
 
-import dev.jangada.files.UserEnvironment;
+import dev.jangada.files.ChildProcess;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.FileReason;
 import dev.jangada.problem.Problem;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 
 /**
  * A program that prints a passphrase. Its standard error goes to that of this process.
@@ -84,27 +81,23 @@ public record PassphraseCommand(List<String> words) {
      * @return its output; of one that is too long for a passphrase, the beginning
      */
     String run(boolean mayAsk) {
-        Process process;
-        try {
-            var builder = new ProcessBuilder(words)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .redirectInput(mayAsk ? ProcessBuilder.Redirect.INHERIT : ProcessBuilder.Redirect.PIPE);
-            UserEnvironment.prepareForChild(builder.environment());
-            process = builder.start();
-            if (!mayAsk) {
-                process.getOutputStream().close();
-            }
-        } catch (IOException e) {
-            throw notStarted(e);
+        ProcessBuilder builder = ChildProcess.command(words).redirectError(Redirect.INHERIT);
+        if (mayAsk) {
+            builder.redirectInput(Redirect.INHERIT);
         }
-        try {
-            return output(process);
-        } finally {
-            process.destroyForcibly();
+        try (var child = new ChildProcess(builder.start())) {
+            String text = new String(child.output(PassphraseSource.MOST_CHARACTERS * 4 + 1), StandardCharsets.UTF_8);
+            int code = text.length() > PassphraseSource.MOST_CHARACTERS ? 0 : child.await();
+            if (code != 0) {
+                throw new Problem(ExitCode.FAILED, AccessMessage.PASSPHRASE_COMMAND_FAILED, program(), code);
+            }
+            return text;
+        } catch (IOException e) {
+            throw failure(e);
         }
     }
 
-    private Problem notStarted(IOException e) {
+    private Problem failure(IOException e) {
         Problem reason = FileFailure.reason(e);
         // One that is there may name an interpreter that is not.
         boolean missing = reason.is(FileReason.NO_SUCH_FILE) && !new File(program()).exists();
@@ -114,32 +107,5 @@ public record PassphraseCommand(List<String> words) {
                         ? AccessMessage.PASSPHRASE_COMMAND_DENIED
                         : AccessMessage.PASSPHRASE_COMMAND_BROKEN;
         return new Problem(e, ExitCode.FAILED, why, program(), reason);
-    }
-
-    /** Another thread reads, because a thread that waits for a pipe cannot be interrupted. */
-    private String output(Process process) {
-        var output = new CompletableFuture<String>();
-        Thread.ofPlatform().daemon().name("passphrase").start(() -> {
-            try (InputStream in = process.getInputStream()) {
-                output.complete(
-                        new String(in.readNBytes(PassphraseSource.MOST_CHARACTERS * 4 + 1), StandardCharsets.UTF_8));
-            } catch (IOException e) {
-                output.completeExceptionally(e);
-            }
-        });
-        try {
-            String text = output.get();
-            int code = text.length() > PassphraseSource.MOST_CHARACTERS ? 0 : process.waitFor();
-            if (code != 0) {
-                throw new Problem(ExitCode.FAILED, AccessMessage.PASSPHRASE_COMMAND_FAILED, program(), code);
-            }
-            return text;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted while " + program() + " ran");
-        } catch (ExecutionException e) {
-            Problem why = FileFailure.reason(e.getCause() instanceof IOException failure ? failure : e);
-            throw new Problem(e, ExitCode.FAILED, AccessMessage.PASSPHRASE_COMMAND_BROKEN, program(), why);
-        }
     }
 }

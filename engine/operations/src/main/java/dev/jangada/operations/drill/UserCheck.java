@@ -2,12 +2,12 @@ package dev.jangada.operations.drill;
 
 import dev.jangada.drill.report.Check;
 import dev.jangada.drill.report.CheckResult;
+import dev.jangada.files.ChildProcess;
 import dev.jangada.files.UserEnvironment;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -42,21 +42,16 @@ record UserCheck(List<String> words) {
      */
     CheckResult run(Map<String, String> variables, Duration timeout, Consumer<String> output) {
         String program = words.getFirst();
-        Process process = start(variables);
-        Thread reader = Thread.ofPlatform().daemon().name("drill-check").start(() -> copy(process, output));
-        try {
-            if (!process.waitFor(timeout)) {
-                throw new Problem(ExitCode.FAILED, DrillOperationMessage.CHECK_TOO_SLOW, program);
-            }
+        int code;
+        try (var child = new ChildProcess(start(variables))) {
+            Thread reader = Thread.ofPlatform().daemon().name("drill-check").start(() -> copy(child.process(), output));
+            code = child.await(timeout)
+                    .orElseThrow(() -> new Problem(ExitCode.FAILED, DrillOperationMessage.CHECK_TOO_SLOW, program));
             boolean _ = reader.join(OUTPUT_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted during the user's check");
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.toHandle().destroyForcibly();
         }
-        int code = process.exitValue();
         if (NOT_EXECUTED.contains(code)) {
             throw new Problem(ExitCode.FAILED, DrillOperationMessage.CHECK_LACKS_COMMAND, program, code);
         }
@@ -69,10 +64,9 @@ record UserCheck(List<String> words) {
     }
 
     private Process start(Map<String, String> variables) {
-        var builder = new ProcessBuilder(words).redirectErrorStream(true).redirectInput(new File("/dev/null"));
+        ProcessBuilder builder = ChildProcess.command(words).redirectErrorStream(true);
         Map<String, String> environment = builder.environment();
         UserEnvironment.removeSecrets(environment);
-        UserEnvironment.prepareForChild(environment);
         // These would lead kubectl or Helm to the real cluster.
         environment.keySet().removeIf(name -> name.startsWith("KUBERNETES_") || name.startsWith("HELM_KUBE"));
         environment.putAll(variables);

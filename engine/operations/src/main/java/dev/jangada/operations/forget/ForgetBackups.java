@@ -14,6 +14,7 @@ import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
+import dev.jangada.files.Shell;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ConfiguredRetention;
 import dev.jangada.operations.catalog.DataKind;
@@ -223,13 +224,9 @@ public final class ForgetBackups {
                     backup.id().brief(),
                     backup.cluster(),
                     own.get(),
-                    shellWord(backup.cluster()));
+                    Shell.word(backup.cluster()));
         }
         return backup;
-    }
-
-    private static String shellWord(String text) {
-        return text.matches("[\\w./:=,@+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private VolumeRemoval planVolumes(Function<VolumeForgetter, VolumeRemoval> rule) {

@@ -5,8 +5,8 @@ import dev.jangada.concurrent.Interruption;
 import dev.jangada.files.AtomicFile;
 import dev.jangada.files.Directories;
 import dev.jangada.files.PrivateFiles;
+import dev.jangada.files.Shell;
 import dev.jangada.files.UnfinishedDirectory;
-import dev.jangada.hosts.CommandLine;
 import dev.jangada.hosts.HostFile;
 import dev.jangada.hosts.HostScript;
 import dev.jangada.hosts.SshCommand;
@@ -177,7 +177,7 @@ public record Installation(LocalizedMessage instruction, List<LocalizedMessage> 
                 LocalizedMessage.of(
                         InstallerMessage.INSTALL_WITH_KUBEADM,
                         configuration.version(),
-                        CommandLine.of(List.of("sh", script.toString()))),
+                        Shell.line(List.of("sh", script.toString()))),
                 notes,
                 configuration.endpoint().filter(address -> !hosts.isOfHost(address)));
     }
@@ -255,7 +255,7 @@ public record Installation(LocalizedMessage instruction, List<LocalizedMessage> 
                         var words = new ArrayList<>(command.words());
                         // The settings may come from a backup, so a login must not pass for an option.
                         words.add(words.size() - 1, "--");
-                        return CommandLine.of(List.of(host.name())) + ") " + CommandLine.of(words)
+                        return Shell.line(List.of(host.name())) + ") " + Shell.line(words)
                                 + (command.isRoot() ? "" : " sudo") + " \"$@\"";
                     })
                     .collect(Collectors.joining(" ;;\n    "));
@@ -267,14 +267,14 @@ public record Installation(LocalizedMessage instruction, List<LocalizedMessage> 
                                 .in(locale, configuration.version(), source)
                                 .replaceAll("\\R", " ")
                                 .replace(". ", ".\n# "),
-                "@FIRST@", CommandLine.of(names.subList(0, 1)),
+                "@FIRST@", Shell.line(names.subList(0, 1)),
                 "@DISCOVERY@", KubeadmConfiguration.DISCOVERY_FILE,
                 "@LOGINS@)", logins,
-                "@SKIPPED@", CommandLine.of(List.of(InstallerMessage.SCRIPT_SKIPPED.in(locale))),
-                "@UNREACHABLE@", CommandLine.of(List.of(InstallerMessage.SCRIPT_UNREACHABLE.in(locale))),
-                "@HOSTS@", CommandLine.of(names),
+                "@SKIPPED@", Shell.line(List.of(InstallerMessage.SCRIPT_SKIPPED.in(locale))),
+                "@UNREACHABLE@", Shell.line(List.of(InstallerMessage.SCRIPT_UNREACHABLE.in(locale))),
+                "@HOSTS@", Shell.line(names),
                 "@DONE@",
-                        CommandLine.of(List.of(
+                        Shell.line(List.of(
                                 InstallerMessage.SCRIPT_DONE.in(locale),
                                 request.command().apply(List.of("recover", "run", "--from", source)))));
         // In one pass, so that no value is taken for a placeholder.

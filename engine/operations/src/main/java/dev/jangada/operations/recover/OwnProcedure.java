@@ -3,7 +3,7 @@ package dev.jangada.operations.recover;
 import dev.jangada.backup.format.BackedUpServer;
 import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.format.BackupManifest;
-import dev.jangada.hosts.CommandLine;
+import dev.jangada.files.Shell;
 import dev.jangada.hosts.facts.RancherInstallation;
 import dev.jangada.kube.model.Platform;
 import dev.jangada.problem.LocalizedMessage;
@@ -103,7 +103,7 @@ public record OwnProcedure(Optional<Platform> platform, BackupManifest manifest,
                 .toList();
         return List.of(
                 line("cd", ON_HOST + "/" + BackupLayout.HOSTS + "/" + server.host()),
-                "cp -r --parents " + CommandLine.of(paths) + " /",
+                "cp -r --parents " + Shell.line(paths) + " /",
                 "systemctl daemon-reload",
                 "systemctl enable " + server.installation().service());
     }
@@ -175,7 +175,7 @@ public record OwnProcedure(Optional<Platform> platform, BackupManifest manifest,
     }
 
     private static String line(String... words) {
-        return CommandLine.of(List.of(words));
+        return Shell.line(List.of(words));
     }
 
     private static Step step(RecoveryMessage text, List<String> commands, Object... arguments) {

@@ -1,7 +1,7 @@
 package dev.jangada.operations.setup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.jangada.hosts.CommandLine;
+import dev.jangada.files.Shell;
 import dev.jangada.hosts.inventory.ClusterHosts;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
@@ -251,7 +251,7 @@ record RecoverySheet(
     }
 
     private static String word(String text) {
-        return CommandLine.of(List.of(text));
+        return Shell.word(text);
     }
 
     private static void command(StringBuilder page, String line) {

@@ -3,9 +3,9 @@ package dev.jangada.operations.setup;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.files.AtomicFile;
+import dev.jangada.files.Shell;
 import dev.jangada.files.UnfinishedDirectory;
 import dev.jangada.hosts.AddressText;
-import dev.jangada.hosts.CommandLine;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.procedure.ProcedurePlan;
@@ -224,7 +224,7 @@ public final class RestoredCluster {
 
     /** The command line of Jangada that runs some words for this cluster. */
     public String command(List<String> words) {
-        return CommandLine.of(Stream.of(List.of("jangada"), words, selection())
+        return Shell.line(Stream.of(List.of("jangada"), words, selection())
                 .flatMap(List::stream)
                 .toList());
     }

@@ -2,7 +2,7 @@ package dev.jangada.repair.webhooks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.hosts.CommandLine;
+import dev.jangada.files.Shell;
 import dev.jangada.hosts.Distribution;
 import dev.jangada.kube.model.Json;
 import java.util.List;
@@ -100,6 +100,6 @@ record Extension(
         List<String> action = isWebhook()
                 ? List.of("patch", object(), "--patch", patch(failurePolicy, timeoutSeconds))
                 : List.of("create", "--filename", copyFile);
-        return "kubectl --kubeconfig " + Distribution.ADMIN_KUBECONFIG + " " + CommandLine.of(action);
+        return "kubectl --kubeconfig " + Distribution.ADMIN_KUBECONFIG + " " + Shell.line(action);
     }
 }

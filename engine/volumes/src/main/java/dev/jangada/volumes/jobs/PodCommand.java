@@ -1,6 +1,6 @@
 package dev.jangada.volumes.jobs;
 
-import dev.jangada.hosts.CommandLine;
+import dev.jangada.files.Shell;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.hosts.HostScript;
 import dev.jangada.kube.cluster.exec.Container;
@@ -42,7 +42,7 @@ final class PodCommand implements AutoCloseable {
         this.output = new MarkedOutput(session, token);
         session.expireIn(limit);
         try {
-            byte[] line = CommandLine.of(words).getBytes(StandardCharsets.UTF_8);
+            byte[] line = Shell.line(words).getBytes(StandardCharsets.UTF_8);
             send(line, line.length);
         } catch (RuntimeException e) {
             close();

@@ -1,6 +1,6 @@
 package dev.jangada.hosts.inventory.ansible;
 
-import dev.jangada.files.UserEnvironment;
+import dev.jangada.files.ChildProcess;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
@@ -10,6 +10,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Gets the vault password from a file, or from the output of an executable file. Like Ansible, it takes the bytes as they are and removes
@@ -42,17 +43,16 @@ final class VaultPasswordFile {
         if (!start.startsWith("#!") && !start.startsWith("\177ELF")) {
             throw new Problem(ExitCode.USAGE, AnsibleMessage.EXECUTABLE_VAULT_PASSWORD, program);
         }
-        var builder = new ProcessBuilder(program.toAbsolutePath().toString())
-                .redirectInput(Redirect.INHERIT)
-                .redirectError(Redirect.INHERIT);
-        UserEnvironment.prepareForChild(builder.environment());
-        Process process = builder.start();
-        String output = bytes(process.getInputStream());
-        int exitCode = process.onExit().join().exitValue();
-        if (exitCode != 0) {
-            throw new Problem(ExitCode.USAGE, AnsibleMessage.VAULT_PROGRAM_FAILED, program, exitCode);
+        ProcessBuilder builder =
+                ChildProcess.command(List.of(program.toAbsolutePath().toString()));
+        try (var child = new ChildProcess(
+                builder.inheritIO().redirectOutput(Redirect.PIPE).start())) {
+            byte[] output = child.output(MAX_PASSWORD_BYTES);
+            if (child.await() != 0) {
+                throw new Problem(ExitCode.USAGE, AnsibleMessage.VAULT_PROGRAM_FAILED, program, child.await());
+            }
+            return new String(output, StandardCharsets.ISO_8859_1);
         }
-        return output;
     }
 
     /** Reads and closes a stream, with one character for each byte. */

@@ -1,12 +1,12 @@
 package dev.jangada.kube.cluster.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.files.ChildProcess;
 import dev.jangada.files.UserEnvironment;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.tls.Pem;
-import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +29,6 @@ final class CredentialPlugin {
 
     /** Renew credentials this long before they expire. */
     private static final Duration MARGIN = Duration.ofSeconds(30);
-
-    private static final File NOTHING = new File("/dev/null");
 
     private final Kubeconfig kubeconfig;
     private final JsonNode exec;
@@ -103,10 +100,9 @@ final class CredentialPlugin {
         words.add(relative ? kubeconfig.user().resolve(command).normalize().toString() : command);
         PluginPolicy.of(environment).require(words.getFirst());
         exec.path("args").forEach(argument -> words.add(Kubeconfig.textOf(argument, "args", file)));
-        try {
-            Process process = start(words);
-            byte[] printed = process.getInputStream().readAllBytes();
-            int exit = process.waitFor();
+        try (var plugin = new ChildProcess(start(words))) {
+            byte[] printed = plugin.output(Integer.MAX_VALUE);
+            int exit = plugin.await();
             if (exit != 0) {
                 throw failed(null, "exit code " + exit);
             }
@@ -115,17 +111,15 @@ final class CredentialPlugin {
             String hint =
                     exec.path("installHint").asText("").lines().findFirst().orElse("");
             throw failed(e, e.getMessage() + (hint.isEmpty() ? "" : "; " + hint));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted while the credential plugin runs");
         }
     }
 
     private Process start(List<String> words) throws IOException {
         boolean interactive = isInteractive();
-        var builder = new ProcessBuilder(words)
-                .redirectInput(interactive ? Redirect.INHERIT : Redirect.from(NOTHING))
-                .redirectError(Redirect.INHERIT);
+        ProcessBuilder builder = ChildProcess.command(words).redirectError(Redirect.INHERIT);
+        if (interactive) {
+            builder.redirectInput(Redirect.INHERIT);
+        }
         var variables = builder.environment();
         variables.clear();
         variables.putAll(environment.variables());

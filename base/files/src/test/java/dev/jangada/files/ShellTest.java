@@ -1,7 +1,8 @@
-package dev.jangada.hosts;
+package dev.jangada.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,22 +12,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("gate")
-@Tag("hosts")
-class CommandLineTest {
+@Tag("base")
+class ShellTest {
 
     /** Characters that a shell gives a meaning to, and some that it does not. */
     private static final String CHARACTERS = "ab1 '\"\\$`!*?[]{}()<>|&;#~=%^-\n\t\r\u0001é世";
 
     @Test
     void plainWordsStayReadable() {
-        assertThat(CommandLine.of(List.of("systemctl", "stop", "--", "etcd.service")))
+        assertThat(Shell.line(List.of("systemctl", "stop", "--", "etcd.service")))
                 .isEqualTo("systemctl stop -- etcd.service");
-        assertThat(CommandLine.of(List.of("echo", "it's", ""))).isEqualTo("echo 'it'\"'\"'s' ''");
+        assertThat(Shell.line(List.of("A=b", "--c=d", "E=f", "=g"))).isEqualTo("'A=b' --c=d E=f '=g'");
+        assertThat(Shell.line(List.of("echo", "it's", ""))).isEqualTo("echo 'it'\"'\"'s' ''");
     }
 
     /** Whatever the words are, a shell reads exactly them. */
     @Test
-    void aShellReadsTheSameWords() {
+    void aShellReadsTheSameWords() throws IOException {
         long seed = Long.getLong("jangada.seed", 1);
         var random = new Random(seed);
         List<String> words = new ArrayList<>(List.of("printf", "%s\\0"));
@@ -37,8 +39,12 @@ class CommandLineTest {
             }
             words.add(word.toString());
         }
-        CommandResult result = new LocalHost().run(new Command(words, Command.Input.NONE, Command.USUAL_LIMIT));
-        assertThat(new String(result.output(), StandardCharsets.UTF_8).split("\0", -1))
+        String output;
+        try (var shell = new ChildProcess(
+                ChildProcess.command(List.of("sh", "-c", Shell.line(words))).start())) {
+            output = new String(shell.output(Integer.MAX_VALUE), StandardCharsets.UTF_8);
+        }
+        assertThat(output.split("\0", -1))
                 .as("seed " + seed)
                 .containsExactlyElementsOf(
                         Stream.concat(words.stream().skip(2), Stream.of("")).toList());
