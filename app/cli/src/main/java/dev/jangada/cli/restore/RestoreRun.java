@@ -281,6 +281,7 @@ record RestoreRun(
             if (header.writes() == 0) {
                 output.nothingToDo(header);
                 if (!restore.isWhole()) {
+                    restore.discard();
                     return ExitCode.INCOMPLETE.code();
                 }
                 apply.endWithoutWrites();

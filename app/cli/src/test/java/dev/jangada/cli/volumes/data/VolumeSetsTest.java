@@ -212,6 +212,10 @@ class VolumeSetsTest {
         CliResult result = own.fixture().run(("restore --from=backup:latest -n shop --yes " + options).split(" "));
 
         assertThat(result.code()).as(result.out() + result.err()).isEqualTo(code);
+        assertThat(BackupFixture.json(own.fixture().must("restore", "list", "-ojson"))
+                        .findValues("id"))
+                .as("a restore that has written nothing leaves no plan")
+                .hasSize(lacksObject ? 1 : 0);
         if (code == 3) {
             assertThat(result.out())
                     .containsIgnoringWhitespaces(
