@@ -6,21 +6,20 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.function.Uncheck;
+import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.input.ReaderInputStream;
 
-/**
- * Reads text files of users in UTF-8, or in UTF-16 as PowerShell's {@code >} and Notepad write it, with or without a
- * byte order mark.
- */
+/** Reads text files of users: UTF-8, or UTF-16 with a byte order mark, as PowerShell's {@code >} and Notepad write it. */
 public final class UserText {
 
     /**
@@ -35,41 +34,9 @@ public final class UserText {
         return SPACE_AT_ENDS.matcher(text).replaceAll("");
     }
 
-    /** Detects the encoding from the first bytes, as in YAML 1.2, 5.2. */
-    private enum Encoding {
-        UTF_8(StandardCharsets.UTF_8, 0),
-        UTF_8_MARKED(StandardCharsets.UTF_8, 3),
-        UTF_16LE(StandardCharsets.UTF_16LE, 0),
-        UTF_16LE_MARKED(StandardCharsets.UTF_16LE, 2),
-        UTF_16BE(StandardCharsets.UTF_16BE, 0),
-        UTF_16BE_MARKED(StandardCharsets.UTF_16BE, 2);
-
-        private final Charset charset;
-        /** The length of the byte order mark. */
-        private final int mark;
-
-        Encoding(Charset charset, int mark) {
-            this.charset = charset;
-            this.mark = mark;
-        }
-
-        static Encoding of(byte[] start, int length) {
-            int first = length > 0 ? start[0] & 0xFF : -1;
-            int second = length > 1 ? start[1] & 0xFF : -1;
-            if (first == 0xEF && second == 0xBB && length > 2 && (start[2] & 0xFF) == 0xBF) {
-                return UTF_8_MARKED;
-            }
-            if (first == 0xFF && second == 0xFE) {
-                return UTF_16LE_MARKED;
-            }
-            if (first == 0xFE && second == 0xFF) {
-                return UTF_16BE_MARKED;
-            }
-            if (first > 0 && second == 0) {
-                return UTF_16LE;
-            }
-            return first == 0 && second > 0 ? UTF_16BE : UTF_8;
-        }
+    /** Removes the byte order mark from text that was decoded elsewhere, such as the value of an annotation. */
+    public static String withoutByteOrderMark(String text) {
+        return text.indexOf(ByteOrderMark.UTF_BOM) == 0 ? text.substring(1) : text;
     }
 
     /**
@@ -99,27 +66,41 @@ public final class UserText {
      * @throws Problem if it is not valid text, with the line
      */
     public static String decode(byte[] bytes, String name, ExitCode otherwise) {
-        Encoding encoding = Encoding.of(bytes, bytes.length);
-        CharsetDecoder decoder = encoding.charset.newDecoder();
-        ByteBuffer in = ByteBuffer.wrap(bytes, encoding.mark, bytes.length - encoding.mark);
-        CharBuffer text = CharBuffer.allocate(bytes.length);
-        CoderResult result = decoder.decode(in, text, true);
-        text.flip();
+        Charset charset = Uncheck.get(() -> charset(afterByteOrderMark(new ByteArrayInputStream(bytes))));
+        CharBuffer decoded = CharBuffer.allocate(bytes.length);
+        CoderResult result = charset.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true);
+        String text = withoutByteOrderMark(decoded.flip().toString());
+        // ASCII letters in UTF-16 are valid UTF-8 too, and would become a wrong password or an obscure syntax error.
+        if (text.chars().limit(2).anyMatch(c -> c == 0)) {
+            throw new Problem(otherwise, FilesMessage.TEXT_HAS_NUL, name);
+        }
         if (result.isError()) {
             long line = 1 + text.chars().filter(c -> c == '\n').count();
             throw new Problem(otherwise, FilesMessage.TEXT_NOT_UTF_8, name, line);
         }
-        return text.toString();
+        return text;
     }
 
     /** Converts a stream to UTF-8 without a byte order mark. UTF-8 is passed on unchanged and not checked. */
-    public static InputStream inUtf8(InputStream text) throws IOException {
-        byte[] start = text.readNBytes(3);
-        Encoding encoding = Encoding.of(start, start.length);
-        var whole = new SequenceInputStream(
-                new ByteArrayInputStream(start, encoding.mark, start.length - encoding.mark), text);
-        return encoding.charset.equals(StandardCharsets.UTF_8)
-                ? whole
-                : new Utf8Stream(new InputStreamReader(whole, encoding.charset.newDecoder()));
+    public static InputStream inUtf8(InputStream in) throws IOException {
+        BOMInputStream text = afterByteOrderMark(in);
+        Charset charset = charset(text);
+        return charset.equals(StandardCharsets.UTF_8)
+                ? text
+                : ReaderInputStream.builder()
+                        .setReader(new InputStreamReader(text, charset.newDecoder()))
+                        .setCharset(StandardCharsets.UTF_8)
+                        .get();
+    }
+
+    private static BOMInputStream afterByteOrderMark(InputStream in) throws IOException {
+        return BOMInputStream.builder()
+                .setInputStream(in)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+    }
+
+    private static Charset charset(BOMInputStream text) throws IOException {
+        return text.hasBOM() ? Charset.forName(text.getBOMCharsetName()) : StandardCharsets.UTF_8;
     }
 }

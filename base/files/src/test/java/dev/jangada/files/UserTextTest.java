@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.ByteArrayInputStream;
-import java.io.CharArrayReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -35,14 +34,23 @@ class UserTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void readsUtf8AndUtf16WithAndWithoutAMark(String charset) throws IOException {
-        Path file = folder.resolve("file");
-        for (String mark : new String[] {"", "\uFEFF"}) {
-            byte[] bytes = (mark + TEXT).getBytes(Charset.forName(charset));
-            Files.write(file, bytes);
-            assertThat(UserText.read(file, 1000, ExitCode.USAGE)).isEqualTo(TEXT);
-            assertThat(UserText.inUtf8(new ByteArrayInputStream(bytes)).readAllBytes())
-                    .isEqualTo(TEXT.getBytes(StandardCharsets.UTF_8));
+    void readsUtf8AndUtf16WithAMark(String charset) throws IOException {
+        byte[] bytes = ("\uFEFF" + TEXT).getBytes(Charset.forName(charset));
+        Path file = Files.write(folder.resolve("file"), bytes);
+        assertThat(UserText.read(file, 1000, ExitCode.USAGE)).isEqualTo(TEXT);
+        assertThat(UserText.inUtf8(new ByteArrayInputStream(bytes)).readAllBytes())
+                .isEqualTo(TEXT.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void refusesUtf16WithoutAMark(String charset) {
+        for (String text : List.of(TEXT, "correct horse", "a")) {
+            assertThatThrownBy(() -> UserText.decode(text.getBytes(Charset.forName(charset)), "file", ExitCode.USAGE))
+                    .isInstanceOfSatisfying(
+                            Problem.class,
+                            problem -> assertThat(problem.is(FilesMessage.TEXT_HAS_NUL))
+                                    .isTrue());
         }
     }
 
@@ -79,7 +87,7 @@ class UserTextTest {
     @Test
     void cutsNoCharacter() throws IOException {
         String text = "a" + "🛶".repeat(20_000);
-        try (var stream = new Utf8Stream(new CharArrayReader(text.toCharArray()))) {
+        try (var stream = UserText.inUtf8(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_16)))) {
             assertThat(new String(stream.readAllBytes(), StandardCharsets.UTF_8))
                     .isEqualTo(text);
         }
@@ -89,13 +97,13 @@ class UserTextTest {
     void anyTextComesBackInEachEncoding(RepetitionInfo repetition) throws IOException {
         var random = new Random(repetition.getCurrentRepetition());
         var text = new StringBuilder("a");
-        // Letters of one to four bytes; the first tells the encoding, and is ASCII in every file that is read here.
+        // Letters of one to four bytes.
         for (int length = random.nextInt(200); length > 0; length--) {
             text.appendCodePoint(
                     List.of(9, 10, 13, 65, 0xE7, 0x65E5, 0x1F6F6).get(random.nextInt(7)) + random.nextInt(2));
         }
         for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-            for (String mark : List.of("", "\uFEFF")) {
+            for (String mark : charset.equals("UTF-8") ? List.of("", "\uFEFF") : List.of("\uFEFF")) {
                 byte[] bytes = (mark + text).getBytes(Charset.forName(charset));
                 assertThat(UserText.decode(bytes, "file", ExitCode.USAGE))
                         .as("%s, seed %d", charset, repetition.getCurrentRepetition())

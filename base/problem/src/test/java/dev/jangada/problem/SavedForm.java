@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param name what was done to the text, for the message of a test that fails
  * @param text the text without a byte order mark
- * @param marked whether there is one before it
+ * @param marked whether there is one before it, which UTF-16 requires
  * @param encoding what the file is written in
  */
 public record SavedForm(String name, String text, boolean marked, String encoding) {
@@ -53,7 +53,11 @@ public record SavedForm(String name, String text, boolean marked, String encodin
                         .mapToObj(form -> STEPS.stream()
                                 .filter(step -> random.nextInt(3) == 0)
                                 .toList()));
-        return chosen.map(steps -> form(yaml, steps, random.nextBoolean(), ENCODINGS.get(random.nextInt(3)), seed));
+        return chosen.map(steps -> {
+            boolean marked = random.nextBoolean();
+            String encoding = ENCODINGS.get(random.nextInt(3));
+            return form(yaml, steps, marked || !encoding.equals("UTF-8"), encoding, seed);
+        });
     }
 
     private static SavedForm form(String yaml, List<Step> steps, boolean marked, String encoding, long seed) {

@@ -119,7 +119,7 @@ class ManifestFormatsTest {
         String slurped = "[{\"kind\":\"List\",\"apiVersion\":\"v1\",\"items\":["
                 + JSON.lines().toList().get(0) + "]}, " + JSON.lines().toList().get(1) + "]";
         for (String text : List.of(JSON, YAML, LIST, array, slurped, YAML.replace("kind: ", "kind:\t"))) {
-            for (String mark : List.of("", "\uFEFF")) {
+            for (String mark : charset.equals("UTF-8") ? List.of("", "\uFEFF") : List.of("\uFEFF")) {
                 for (String saved : List.of(text, text.replace("\n", "\r\n"))) {
                     byte[] bytes = (mark + saved).getBytes(Charset.forName(charset));
                     assertIsRead(Files.write(directory.resolve("plain"), bytes));

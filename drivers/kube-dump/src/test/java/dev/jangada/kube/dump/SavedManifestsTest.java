@@ -85,9 +85,9 @@ class SavedManifestsTest {
     }
 
     private static byte[] save(Random random, String text) throws IOException {
-        String saved =
-                (random.nextBoolean() ? "\uFEFF" : "") + (random.nextBoolean() ? text.replace("\n", "\r\n") : text);
-        byte[] bytes = saved.getBytes(CHARSETS.get(random.nextInt(CHARSETS.size())));
+        Charset charset = CHARSETS.get(random.nextInt(CHARSETS.size()));
+        String mark = random.nextBoolean() || !charset.equals(StandardCharsets.UTF_8) ? "\uFEFF" : "";
+        byte[] bytes = (mark + (random.nextBoolean() ? text.replace("\n", "\r\n") : text)).getBytes(charset);
         if (random.nextInt(3) > 0) {
             return bytes;
         }

@@ -36,7 +36,7 @@ public record AnnotatedPod(String namespace, String name, String uid, JsonNode t
     /** The value without surrounding white space and with Unix line endings; empty if there is none. */
     public String annotation(String key) {
         String value = tree.at("/metadata/annotations").path(key).asText();
-        return UserText.trimmed(value.replace("\uFEFF", "").replace("\r\n", "\n"));
+        return UserText.trimmed(UserText.withoutByteOrderMark(value).replace("\r\n", "\n"));
     }
 
     /** The container that an annotation specifies, or else the first one. */

@@ -98,7 +98,7 @@ class AnsibleInventoryTest {
     @ParameterizedTest
     @CsvSource({
         "UTF-8, false, false", "UTF-8, true, false", "UTF-8, true, true", "UTF-8, false, true",
-        "UTF-16LE, true, true", "UTF-16LE, false, false", "UTF-16BE, true, false", "UTF-16BE, false, true"
+        "UTF-16LE, true, true", "UTF-16LE, true, false", "UTF-16BE, true, false", "UTF-16BE, true, true"
     })
     void iniMeansTheSameHoweverItIsSaved(Charset charset, boolean isMarked, boolean isWindows) throws IOException {
         String expected = summary(read(Files.writeString(folder.resolve("plain.ini"), INI)));

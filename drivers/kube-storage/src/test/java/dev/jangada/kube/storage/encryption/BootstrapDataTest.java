@@ -47,7 +47,8 @@ final class BootstrapDataTest {
                 "K10::server:" + FakeRancherData.PASSWORD,
                 "\uFEFF " + FakeRancherData.TOKEN + "\r\n\r\n")) {
             for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
-                ServerToken token = ServerToken.read(Files.writeString(folder.resolve("token"), text, charset));
+                String mark = charset.equals(StandardCharsets.UTF_8) || text.startsWith("\uFEFF") ? "" : "\uFEFF";
+                ServerToken token = ServerToken.read(Files.writeString(folder.resolve("token"), mark + text, charset));
                 assertDecrypts(BootstrapData.open(store(FakeRancherData.BOOTSTRAP_DATA), token, "db"));
                 assertThat(token.toString()).doesNotContain(FakeRancherData.PASSWORD);
             }
