@@ -356,9 +356,9 @@ class ArrowsTest {
         "org.sqlite..,dev.jangada.etcd.storage",
         "org.eclipse.angus..,dev.jangada.notify.mail..",
         "dev.jangada.etcd.client.grpc..,dev.jangada.etcd.client..",
-        "org.bouncycastle..,dev.jangada.kube.storage.encryption..|dev.jangada.repository.crypto..|dev.jangada.server.http..|dev.jangada.server.login..|dev.jangada.hosts.pki..",
+        "org.bouncycastle..,dev.jangada.tls|dev.jangada.kube.storage.encryption..|dev.jangada.repository.crypto..|dev.jangada.server.http..|dev.jangada.server.login..|dev.jangada.hosts.pki..",
         "org.apache.sshd..,dev.jangada.hosts.ssh..",
-        "org.apache.commons..,dev.jangada.kube.velero..",
+        "org.apache.commons.compress..,dev.jangada.kube.velero..|dev.jangada.etcd.storage",
         "com.google.re2j..,dev.jangada.kube.model.transform..",
         "software.amazon..,dev.jangada.repository.backend.s3..",
         // A drill quotes the raw responses of its own API server, without the retries that a real cluster needs.

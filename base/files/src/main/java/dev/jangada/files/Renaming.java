@@ -8,7 +8,6 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
-import java.nio.charset.Charset;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -25,10 +24,6 @@ public final class Renaming {
     private static final int RENAME_NOREPLACE = 1;
 
     private static final int RENAME_EXCHANGE = 2;
-
-    /** The character set in which Java writes file names. */
-    private static final Charset NAMES = Charset.forName(
-            System.getProperty("sun.jnu.encoding", Charset.defaultCharset().name()));
 
     private static final Optional<MethodHandle> RENAMEAT2 = renameat2();
 
@@ -68,14 +63,15 @@ public final class Renaming {
         if (RENAMEAT2.isEmpty() || !from.getFileSystem().equals(FileSystems.getDefault())) {
             return false;
         }
+        // The names are passed in UTF-8, which the launcher sets for Java's own file names too.
         try (Arena arena = Arena.ofConfined()) {
             int result = (int) RENAMEAT2
                     .get()
                     .invokeExact(
                             AT_FDCWD,
-                            arena.allocateFrom(from.toAbsolutePath().toString(), NAMES),
+                            arena.allocateFrom(from.toAbsolutePath().toString()),
                             AT_FDCWD,
-                            arena.allocateFrom(to.toAbsolutePath().toString(), NAMES),
+                            arena.allocateFrom(to.toAbsolutePath().toString()),
                             flags);
             return result == 0;
         } catch (Throwable impossible) {

@@ -4,13 +4,13 @@ import com.github.luben.zstd.ZstdIOException;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.jangada.etcd.storage.bolt.BoltFile;
 import dev.jangada.etcd.storage.bolt.BoltWriteFailure;
+import dev.jangada.files.FileFormat;
 import dev.jangada.files.TemporaryFile;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import java.io.BufferedInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,14 +19,14 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
+import org.apache.commons.compress.archivers.ArchiveException;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,14 +111,14 @@ final class Archive {
     }
 
     private void read() throws IOException {
-        if (FileFormat.of(file) == FileFormat.ZIP) {
+        if (EtcdFileOpener.signature(file) == FileFormat.ZIP) {
             readZip();
             return;
         }
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER);
-                InputStream plain = uncompressed(in)) {
-            switch (FileFormat.of(begin(plain))) {
-                case DATABASE -> found = unpack(plain);
+        try (var in = new BufferedInputStream(Files.newInputStream(file), BUFFER);
+                BufferedInputStream plain = uncompressed(in)) {
+            switch (FileFormat.of(plain)) {
+                case BOLT -> found = unpack(plain);
                 case GZIP, ZSTANDARD, ZIP, SQLITE -> take("", plain, 1);
                 default -> readTar(plain);
             }
@@ -128,7 +128,7 @@ final class Archive {
     private void readZip() throws IOException {
         try (var zip = new ZipFile(file.toFile())) {
             for (var entry : zip.stream().filter(each -> !each.isDirectory()).toList()) {
-                try (InputStream in = new BufferedInputStream(zip.getInputStream(entry), BUFFER)) {
+                try (InputStream in = zip.getInputStream(entry)) {
                     take(entry.getName(), in, 1);
                 }
             }
@@ -136,10 +136,10 @@ final class Archive {
     }
 
     private void readTar(InputStream plain) throws IOException {
-        var entries = new TarEntries(plain);
+        var tar = new CheckedTarStream(plain);
         try {
-            for (Optional<TarEntries.Entry> entry = entries.next(); entry.isPresent(); entry = entries.next()) {
-                take(entry.get().name(), new BufferedInputStream(entries.content(), BUFFER), 1);
+            for (TarArchiveEntry entry = tar.nextFile(); entry != null; entry = tar.nextFile()) {
+                take(entry.getName(), tar, 1);
             }
             // gzip has its checksum at the end.
             plain.transferTo(OutputStream.nullOutputStream());
@@ -159,15 +159,15 @@ final class Archive {
      * @param layer the nesting depth
      */
     private void take(String entry, InputStream content, int layer) throws IOException {
-        InputStream plain;
+        BufferedInputStream plain;
         FileFormat signature;
         try {
-            plain = uncompressed(content);
-            signature = FileFormat.of(begin(plain));
+            plain = uncompressed(new BufferedInputStream(content));
+            signature = FileFormat.of(plain);
         } catch (ZipException | ZstdIOException notWhatItLooksLike) {
             return;
         }
-        if (signature == FileFormat.DATABASE) {
+        if (signature == FileFormat.BOLT) {
             keep(entry, plain);
         } else if (signature == FileFormat.SQLITE && OF_KINE.matcher(entry).matches()) {
             if (sqliteName != null) {
@@ -180,7 +180,7 @@ final class Archive {
         } else if (layer < MOST_LAYERS && signature == FileFormat.ZIP) {
             var zip = new ZipInputStream(plain);
             for (ZipEntry inner = zip.getNextEntry(); inner != null; inner = zip.getNextEntry()) {
-                take(inner.getName(), new BufferedInputStream(zip, BUFFER), layer + 1);
+                take(inner.getName(), zip, layer + 1);
             }
         } else if (layer < MOST_LAYERS && (signature == FileFormat.GZIP || signature == FileFormat.ZSTANDARD)) {
             take(entry, plain, layer + 1);
@@ -218,20 +218,10 @@ final class Archive {
         return sqlite;
     }
 
-    private static InputStream uncompressed(InputStream in) throws IOException {
-        return switch (FileFormat.of(begin(in))) {
-            case GZIP -> new BufferedInputStream(new GZIPInputStream(in, BUFFER), BUFFER);
-            case ZSTANDARD -> new BufferedInputStream(new ZstdInputStreamNoFinalizer(in), BUFFER);
-            default -> in;
-        };
-    }
-
-    /** Returns the first bytes of a stream without consuming them. */
-    private static byte[] begin(InputStream in) throws IOException {
-        in.mark(FileFormat.LENGTH);
-        byte[] begin = in.readNBytes(FileFormat.LENGTH);
-        in.reset();
-        return begin;
+    private static BufferedInputStream uncompressed(BufferedInputStream in) throws IOException {
+        return FileFormat.of(in) == FileFormat.ZSTANDARD
+                ? new BufferedInputStream(new ZstdInputStreamNoFinalizer(in), BUFFER)
+                : FileFormat.gunzipped(in);
     }
 
     private BoltFile unpack(InputStream content) throws IOException {
@@ -274,10 +264,10 @@ final class Archive {
         if (e instanceof ZipException && text.contains("encrypted")) {
             return new Problem(e, ExitCode.FAILED, EtcdFileMessage.ARCHIVE_ENCRYPTED, file);
         }
-        if (e instanceof EOFException || e instanceof ZstdIOException && text.contains("Truncated")) {
+        if (CheckedTarStream.isTruncated(e)) {
             return new Problem(e, ExitCode.CORRUPT, EtcdFileMessage.ARCHIVE_CUT, file);
         }
-        return e instanceof TarEntries.Malformed || e instanceof ZipException || e instanceof ZstdIOException
+        return e instanceof ArchiveException || e instanceof ZipException || e instanceof ZstdIOException
                 ? new Problem(e, ExitCode.CORRUPT, EtcdFileMessage.ARCHIVE_DAMAGED, file)
                 : new Problem(e, ExitCode.FAILED, EtcdFileMessage.ARCHIVE_UNREADABLE, file, FileFailure.reason(e));
     }

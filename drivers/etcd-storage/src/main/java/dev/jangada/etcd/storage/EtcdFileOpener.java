@@ -5,10 +5,12 @@ import dev.jangada.etcd.storage.bolt.BoltCheck;
 import dev.jangada.etcd.storage.bolt.BoltFile;
 import dev.jangada.etcd.storage.mvcc.RecordRules;
 import dev.jangada.etcd.storage.wal.Replay;
+import dev.jangada.files.FileFormat;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,15 +125,18 @@ final class EtcdFileOpener {
             case SEVEN_ZIP -> throw new Problem(ExitCode.FAILED, EtcdFileMessage.PACKED, path, "7z x " + quoted);
             case SQLITE -> throw new Problem(ExitCode.FAILED, EtcdFileMessage.SQLITE, path);
             case TEXT -> throw new Problem(ExitCode.FAILED, EtcdFileMessage.TEXT, path);
-            case DATABASE, UNKNOWN, GZIP, ZSTANDARD, ZIP, TAR -> {
+            case BOLT, UNKNOWN, GZIP, ZSTANDARD, ZIP, TAR -> {
                 // Opening it reports the details.
             }
         }
     }
 
     static FileFormat signature(Path file) {
-        try {
-            return Files.isRegularFile(file) ? FileFormat.of(file) : FileFormat.UNKNOWN;
+        if (!Files.isRegularFile(file)) {
+            return FileFormat.UNKNOWN;
+        }
+        try (var in = new BufferedInputStream(Files.newInputStream(file))) {
+            return FileFormat.of(in);
         } catch (IOException notReadable) {
             // Opening it reports the reason.
             return FileFormat.UNKNOWN;
@@ -166,7 +171,7 @@ final class EtcdFileOpener {
             throw new Problem(e, ExitCode.FAILED, EtcdFileMessage.ARCHIVE_UNREADABLE, path, FileFailure.reason(e));
         }
         List<Path> databases = files.stream()
-                .filter(file -> signature(file) == FileFormat.DATABASE
+                .filter(file -> signature(file) == FileFormat.BOLT
                         || (file.endsWith("state.db") && signature(file) == FileFormat.SQLITE))
                 .toList();
         return databases.isEmpty()

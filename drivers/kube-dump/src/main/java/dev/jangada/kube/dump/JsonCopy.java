@@ -1,5 +1,6 @@
 package dev.jangada.kube.dump;
 
+import dev.jangada.files.FileFormat;
 import dev.jangada.files.UnfinishedDirectory;
 import dev.jangada.files.UserText;
 import dev.jangada.kube.model.yaml.KubeYaml;
@@ -19,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
 
 /**
  * Converts files that cannot be read directly into a temporary JSON file: YAML, UTF-16, gzip, pipes, and directories
@@ -102,14 +102,13 @@ final class JsonCopy {
     }
 
     private static InputStream unpacked(Path path, BufferedInputStream in) throws IOException {
-        TextFormat form = TextFormat.next(in);
-        return switch (form) {
-            case GZIP -> new GZIPInputStream(in, BUFFER);
+        return switch (FileFormat.of(in)) {
             case ZSTANDARD -> throw compressed(path, "zstd");
             case XZ -> throw compressed(path, "xz");
             case BZIP2 -> throw compressed(path, "bzip2");
             case ZIP -> throw compressed(path, "zip");
-            case JSON, YAML, BINARY -> in;
+            case SEVEN_ZIP -> throw compressed(path, "7z");
+            case GZIP, TEXT, BOLT, SQLITE, TAR, UNKNOWN -> FileFormat.gunzipped(in);
         };
     }
 

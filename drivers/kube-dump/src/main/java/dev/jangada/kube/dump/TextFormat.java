@@ -6,35 +6,17 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The format of a file with objects, detected by its first bytes. */
+/** The syntax of a text with objects, detected by its first bytes. */
 enum TextFormat {
     JSON,
     YAML,
-    GZIP("\u001F\u008B"),
-    ZSTANDARD("(\u00B5/\u00FD"),
-    XZ("\u00FD7zXZ"),
-    BZIP2("BZh"),
-    ZIP("PK\u0003\u0004"),
     /** Anything that is not text, such as an etcd snapshot. */
     BINARY;
 
     /** Number of bytes for detection, enough for leading blank lines. */
-    static final int LOOKED_AT = 1 << 12;
+    private static final int LOOKED_AT = 1 << 12;
 
-    private static final String BYTE_ORDER_MARK = "\u00EF\u00BB\u00BF";
-
-    /** The first bytes of files in this format, one character per byte; empty if there are no fixed ones. */
-    private final String magic;
-
-    TextFormat() {
-        this("");
-    }
-
-    TextFormat(String magic) {
-        this.magic = magic;
-    }
-
-    /** Whether a file is JSON in UTF-8, so that objects can be read from it directly. */
+    /** Whether a file is JSON in UTF-8 without a byte order mark, so that objects can be read from it directly. */
     static boolean isPlainJson(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return of(in.readNBytes(LOOKED_AT)) == JSON;
@@ -50,12 +32,7 @@ enum TextFormat {
     }
 
     private static TextFormat of(byte[] start) {
-        for (TextFormat form : values()) {
-            if (!form.magic.isEmpty() && begins(start, form.magic)) {
-                return form;
-            }
-        }
-        int first = afterBlanks(start, begins(start, BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length() : 0);
+        int first = afterBlanks(start, 0);
         for (byte b : start) {
             if (b == 0) {
                 return BINARY;
@@ -76,14 +53,5 @@ enum TextFormat {
             at++;
         }
         return at;
-    }
-
-    private static boolean begins(byte[] start, String magic) {
-        for (int i = 0; i < magic.length(); i++) {
-            if (i >= start.length || (start[i] & 0xFF) != magic.charAt(i)) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.kube.velero;
 
+import dev.jangada.files.FileFormat;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.NamespacedName;
@@ -21,7 +22,6 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
@@ -47,8 +47,6 @@ final class ArchiveReader {
 
     /** Up to this size, any compression ratio is accepted. */
     private static final long SMALL_ARCHIVE_BYTES = 128 << 20;
-
-    private static final int BUFFER_BYTES = 64 << 10;
 
     private static final int RECORD_BYTES = 512;
 
@@ -108,11 +106,8 @@ final class ArchiveReader {
         MessageDigest sha256 = sha256();
         var packed = new CountingStream(new DigestInputStream(stream, sha256), true);
         try {
-            InputStream buffered = new BufferedInputStream(packed, BUFFER_BYTES);
-            if (peek(buffered, 0, "\u001f\u008b")) {
-                buffered = new BufferedInputStream(new GZIPInputStream(buffered, BUFFER_BYTES), BUFFER_BYTES);
-            }
-            if (!peek(buffered, 257, "ustar")) {
+            BufferedInputStream buffered = FileFormat.gunzipped(packed);
+            if (FileFormat.of(buffered) != FileFormat.TAR) {
                 throw new Problem(ExitCode.CORRUPT, VeleroMessage.NOT_AN_ARCHIVE, source);
             }
             readEntries(new CountingStream(buffered, false), packed);
@@ -125,13 +120,6 @@ final class ArchiveReader {
             throw new Problem(ExitCode.CORRUPT, VeleroMessage.NOT_AN_ARCHIVE, source);
         }
         return new Archive(spool, kinds, HexFormat.of().formatHex(sha256.digest()), written, otherVersions);
-    }
-
-    private static boolean peek(InputStream in, int offset, String expected) throws IOException {
-        in.mark(BUFFER_BYTES);
-        byte[] start = in.readNBytes(offset + expected.length());
-        in.reset();
-        return new String(start, StandardCharsets.ISO_8859_1).startsWith(expected, offset);
     }
 
     private void readEntries(CountingStream unpacked, CountingStream packed) throws IOException {

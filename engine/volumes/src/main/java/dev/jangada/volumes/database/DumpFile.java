@@ -1,14 +1,12 @@
 package dev.jangada.volumes.database;
 
+import dev.jangada.files.FileFormat;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.function.Supplier;
-import java.util.zip.GZIPInputStream;
 
 /**
  * The file of a dump.
@@ -22,10 +20,7 @@ record DumpFile(String name, Supplier<InputStream> stored) {
 
     /** Reads it without the gzip compression that it may have. */
     InputStream open() throws IOException {
-        var in = new PushbackInputStream(stored.get(), 2);
-        byte[] magic = in.readNBytes(2);
-        in.unread(magic);
-        return Arrays.equals(magic, new byte[] {0x1f, (byte) 0x8b}) ? new GZIPInputStream(in, 64 << 10) : in;
+        return FileFormat.gunzipped(stored.get());
     }
 
     /** Its beginning, with one character for each byte. */

@@ -11,7 +11,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -24,11 +23,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Heap: 16 bytes a leaf page and two bits a page, which is 17 MiB for a file of 4 GiB with pages of 4 KiB.
  */
 public final class BoltFile implements AutoCloseable {
-
-    /** After the header of the first page. */
-    private static final int MAGIC_AT = 16;
-
-    private static final byte[] MAGIC = {(byte) 0xed, (byte) 0xda, 0x0c, (byte) 0xed};
 
     private final String name;
     private final Arena arena;
@@ -110,12 +104,6 @@ public final class BoltFile implements AutoCloseable {
                 arena.close();
             }
         }
-    }
-
-    /** Whether a file starts like a database. False if its first page is corrupt. */
-    public static boolean hasMagic(byte[] begin) {
-        return begin.length >= MAGIC_AT + MAGIC.length
-                && Arrays.equals(begin, MAGIC_AT, MAGIC_AT + MAGIC.length, MAGIC, 0, MAGIC.length);
     }
 
     private void requireComplete() {

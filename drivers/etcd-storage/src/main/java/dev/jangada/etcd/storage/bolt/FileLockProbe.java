@@ -11,7 +11,6 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.StructLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
-import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -37,9 +36,6 @@ final class FileLockProbe {
 
     private static final StructLayout STATE = Linker.Option.captureStateLayout();
     private static final VarHandle ERRNO = STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
-
-    private static final Charset NAMES = Charset.forName(
-            System.getProperty("sun.jnu.encoding", Charset.defaultCharset().name()));
 
     private FileLockProbe() {}
 
@@ -68,7 +64,7 @@ final class FileLockProbe {
             if (open.isEmpty() || flock.isEmpty() || close.isEmpty()) {
                 return Answer.FREE;
             }
-            MemorySegment name = arena.allocateFrom(file.toAbsolutePath().toString(), NAMES);
+            MemorySegment name = arena.allocateFrom(file.toAbsolutePath().toString());
             int descriptor = (int) open.get().invokeExact(name, CLOSE_ON_EXEC);
             if (descriptor < 0) {
                 return Answer.FREE;

@@ -241,6 +241,7 @@ public final class HelmRelease {
     }
 
     private static byte[] unpack(byte[] release) throws IOException {
+        // Source: Helm, pkg/storage/driver/util.go, decodeRelease: old releases are not compressed.
         if (release.length < 2 || release[0] != 0x1f || release[1] != (byte) 0x8b) {
             return release;
         }

@@ -9,37 +9,50 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Extended headers of archives, whole and damaged. */
 @Tag("gate")
 @Tag("etcd")
-class TarEntriesTest {
+class CheckedTarStreamTest {
 
     @Test
     void extendedHeaderNamesTheFileAndItsSize() throws IOException {
-        TarEntries.Entry entry =
-                entries(archive("18 path=long/name\n10 size=5\n")).next().orElseThrow();
+        TarArchiveEntry entry =
+                entries(archive("18 path=long/name\n10 size=5\n")).nextFile();
 
-        assertThat(entry.name()).isEqualTo("long/name");
-        assertThat(entry.size()).isEqualTo(5);
+        assertThat(entry).returns("long/name", TarArchiveEntry::getName);
+        assertThat(entry).returns(5L, TarArchiveEntry::getSize);
     }
 
     @Test
     void sizeThatIsNoNumberIsAFaultOfTheArchive() {
-        assertThatThrownBy(() -> entries(archive("12 size=five\n")).next()).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> entries(archive("12 size=five\n")).nextFile()).isInstanceOf(IOException.class);
     }
 
     @Test
     void archiveMayEndWithinAnExtendedHeader() {
         byte[] whole = archive("18 path=long/name\n");
 
-        assertThatThrownBy(() -> entries(Arrays.copyOf(whole, 512 + 4)).next()).isInstanceOf(EOFException.class);
+        assertThatThrownBy(() -> entries(Arrays.copyOf(whole, 512 + 4)).nextFile())
+                .isInstanceOf(EOFException.class);
     }
 
-    private static TarEntries entries(byte[] archive) {
-        return new TarEntries(new ByteArrayInputStream(archive));
+    @Test
+    void archiveMayEndWithinAHeader() {
+        assertThatThrownBy(() -> entries(Arrays.copyOf(header('0', 3), 300)).nextFile())
+                .isInstanceOf(EOFException.class);
+    }
+
+    @Test
+    void aHugeNameIsNotReadIntoMemory() {
+        assertThatThrownBy(() -> entries(header('L', 1 << 30)).nextFile()).hasMessage("a header is too long");
+    }
+
+    private static CheckedTarStream entries(byte[] archive) {
+        return new CheckedTarStream(new ByteArrayInputStream(archive));
     }
 
     /** An extended header, and the file that it is about. */
