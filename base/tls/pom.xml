@@ -17,6 +17,14 @@
       <groupId>dev.jangada</groupId>
       <artifactId>problem</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
     <!-- For its check of host names. -->
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>

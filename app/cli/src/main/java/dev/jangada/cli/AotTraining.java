@@ -10,12 +10,17 @@ import dev.jangada.kube.model.Json;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.server.ServedSource;
 import dev.jangada.server.SourceServer;
+import dev.jangada.tls.Pem;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -99,10 +104,23 @@ public final class AotTraining {
                     kubeconfig);
             run(terminal, "restore", "--from", sample, "--volumes", "provision", "--yes", "--kubeconfig", empty);
             run(terminal, "serve", "--from", sample, "--", "true");
+            readClientKey();
             readFleet(terminal, scratch);
             connect(terminal, scratch);
             serve(terminal, scratch);
         }
+    }
+
+    /** Most kubeconfigs have an RSA key in PKCS #1, which is PKCS #8 without the first 26 bytes. */
+    private static void readClientKey() throws GeneralSecurityException {
+        byte[] key = KeyPairGenerator.getInstance("RSA")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
+        String body = Base64.getMimeEncoder().encodeToString(Arrays.copyOfRange(key, 26, key.length));
+        var _ = Pem.key("-----BEGIN RSA PRIVATE KEY-----\n%s\n-----END RSA PRIVATE KEY-----"
+                .formatted(body)
+                .getBytes(StandardCharsets.US_ASCII));
     }
 
     private static void readEtcdFile(Terminal terminal, String snapshot) {

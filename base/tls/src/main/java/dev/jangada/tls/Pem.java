@@ -1,47 +1,40 @@
 package dev.jangada.tls;
 
+import dev.jangada.files.UserText;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import org.bouncycastle.util.encoders.DecoderException;
 
 /**
  * Reads certificates and private keys in PEM, in every format that kubeconfigs and etcd support: PKCS #8 (RFC 5208),
- * PKCS #1 for RSA (RFC 8017) and SEC 1 for elliptic curves (RFC 5915). The JDK supports only the first, so the others
- * are converted to it.
+ * PKCS #1 for RSA (RFC 8017) and SEC 1 for elliptic curves (RFC 5915).
  */
 public final class Pem {
 
     /** Lines commented out by users; no line of PEM begins like this. */
     private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*[#;].*$");
 
+    /** Blocks are parsed one by one, so that a damaged or unsupported one does not hide the others. */
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
-
-    /** AlgorithmIdentifier of rsaEncryption, with its NULL parameter. */
-    private static final byte[] RSA = HexFormat.of().parseHex("300d06092a864886f70d0101010500");
-
-    /** The object identifier of id-ecPublicKey. */
-    private static final byte[] EC = HexFormat.of().parseHex("06072a8648ce3d0201");
-
-    private static final byte[] VERSION_0 = {2, 1, 0};
-    private static final int SEQUENCE = 0x30;
-    private static final int OCTETS = 4;
-    private static final int PARAMETERS = 0xa0;
 
     private Pem() {}
 
@@ -60,7 +53,7 @@ public final class Pem {
                 .map(X509Certificate.class::cast)
                 .toList();
         if (certificates.isEmpty()) {
-            throw new GeneralSecurityException("there is no certificate");
+            throw new GeneralSecurityException("there is no certificate; expected PEM in UTF-8");
         }
         return certificates;
     }
@@ -84,110 +77,30 @@ public final class Pem {
      * @throws GeneralSecurityException if there is none, it is encrypted, or its type is not supported
      */
     public static PrivateKey key(byte[] pem) throws GeneralSecurityException {
-        for (MatchResult block : blocks(pem).toList()) {
-            switch (block.group(1)) {
-                case "PRIVATE KEY" -> {
-                    return pkcs8(decoded(block));
-                }
-                case "RSA PRIVATE KEY" -> {
-                    return pkcs8(framed(RSA, decoded(block)));
-                }
-                case "EC PRIVATE KEY" -> {
-                    return pkcs8(framed(der(SEQUENCE, EC, curve(decoded(block))), decoded(block)));
-                }
-                case "ENCRYPTED PRIVATE KEY" ->
-                    throw new GeneralSecurityException("the private key is encrypted; decrypt it with openssl pkey");
-                default -> {}
-            }
+        MatchResult block = blocks(pem)
+                .filter(each -> each.group(1).matches("(RSA |EC |ENCRYPTED )?PRIVATE KEY"))
+                .findFirst()
+                .orElseThrow(() -> new GeneralSecurityException("there is no private key; expected PEM in UTF-8"));
+        if (block.group(1).startsWith("ENCRYPTED") || block.group(2).contains("Proc-Type:")) {
+            throw new GeneralSecurityException("the private key is encrypted; decrypt it with openssl pkey");
         }
-        throw new GeneralSecurityException("there is no private key");
+        // The parser accepts no indentation.
+        try (var parser = new PEMParser(new StringReader(block.group().replaceAll("(?m)^[ \\t]+", "")))) {
+            Object key = parser.readObject();
+            return new JcaPEMKeyConverter()
+                    .setAlgorithmMapping(X9ObjectIdentifiers.id_ecPublicKey, "EC")
+                    .getPrivateKey(key instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : (PrivateKeyInfo) key);
+        } catch (IOException | DecoderException e) {
+            throw new GeneralSecurityException("the private key is damaged, or is neither RSA nor EC nor Ed25519", e);
+        }
     }
 
     private static Stream<MatchResult> blocks(byte[] pem) {
-        // Removes the zeros of UTF-16, which PowerShell's > writes.
-        String text = new String(pem, StandardCharsets.US_ASCII).replace("\0", "");
-        return BLOCK.matcher(COMMENT.matcher(text).replaceAll("")).results();
-    }
-
-    private static byte[] decoded(MatchResult block) throws GeneralSecurityException {
-        if (block.group(2).contains(":")) {
-            throw new GeneralSecurityException("the private key is encrypted; decrypt it with openssl pkey");
+        try (InputStream in = UserText.inUtf8(new ByteArrayInputStream(pem))) {
+            String text = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
+            return BLOCK.matcher(COMMENT.matcher(text).replaceAll("")).results();
+        } catch (IOException notText) {
+            return Stream.empty();
         }
-        try {
-            return Base64.getMimeDecoder().decode(block.group(2));
-        } catch (IllegalArgumentException e) {
-            throw new GeneralSecurityException("the private key is not base64", e);
-        }
-    }
-
-    /** Tries the algorithms one after the other, because only the content of the key names it. */
-    private static PrivateKey pkcs8(byte[] der) throws GeneralSecurityException {
-        var refused = new GeneralSecurityException("the private key is neither RSA nor EC nor Ed25519");
-        for (String algorithm : List.of("RSA", "EC", "EdDSA")) {
-            try {
-                return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(der));
-            } catch (InvalidKeySpecException e) {
-                refused.addSuppressed(e);
-            }
-        }
-        throw refused;
-    }
-
-    private static byte[] framed(byte[] algorithm, byte[] key) {
-        return der(SEQUENCE, VERSION_0, algorithm, der(OCTETS, key));
-    }
-
-    private static byte[] der(int tag, byte[]... parts) {
-        var content = new ByteArrayOutputStream();
-        for (byte[] part : parts) {
-            content.writeBytes(part);
-        }
-        var out = new ByteArrayOutputStream();
-        out.write(tag);
-        int length = content.size();
-        if (length < 0x80) {
-            out.write(length);
-        } else {
-            out.write(0x82);
-            out.write(length >> 8);
-            out.write(length);
-        }
-        out.writeBytes(content.toByteArray());
-        return out.toByteArray();
-    }
-
-    /** The identifier of the curve, from {@code SEQUENCE { version, key, [0] curve, [1] public key }}. */
-    private static byte[] curve(byte[] sec1) throws GeneralSecurityException {
-        int at = sec1.length < 2 ? sec1.length : start(sec1, 0);
-        while (at + 1 < sec1.length) {
-            int from = start(sec1, at);
-            int length = length(sec1, at);
-            if (length < 0 || length > sec1.length - from) {
-                throw new GeneralSecurityException("the EC private key is cut off or malformed");
-            }
-            if ((sec1[at] & 0xff) == PARAMETERS) {
-                return java.util.Arrays.copyOfRange(sec1, from, from + length);
-            }
-            at = from + length;
-        }
-        throw new GeneralSecurityException("the EC private key does not name its curve");
-    }
-
-    /** The position of the content of the element at {@code at}. */
-    private static int start(byte[] der, int at) {
-        int first = der[at + 1] & 0xff;
-        return at + 2 + (first < 0x80 ? 0 : first & 0x7f);
-    }
-
-    private static int length(byte[] der, int at) {
-        int first = der[at + 1] & 0xff;
-        if (first < 0x80) {
-            return first;
-        }
-        int length = 0;
-        for (int i = at + 2; i < Math.min(der.length, at + 2 + (first & 0x7f)); i++) {
-            length = length << 8 | der[i] & 0xff;
-        }
-        return length;
     }
 }

@@ -101,6 +101,14 @@ class PemTest {
     }
 
     @Test
+    void readsWhatIsIndentedOrJoinedWithoutALineEnd() throws GeneralSecurityException {
+        var own = Authority.create("a").self();
+        byte[] joined = (own.certificatePem().strip() + own.keyPem()).indent(4).getBytes(StandardCharsets.US_ASCII);
+        assertThat(Pem.certificates(joined)).containsExactly(own.certificate());
+        assertThat(Pem.key(joined)).isEqualTo(own.key());
+    }
+
+    @Test
     void passesOverWhatIsCommentedOut() throws GeneralSecurityException {
         String old = Authority.create("old").self().certificatePem();
         String commented = old.replaceAll("(?m)^", "# ") + old.replaceAll("(?m)^", "\t;");

@@ -125,10 +125,10 @@ class ConnectionErrorsTest {
         Path text = Files.writeString(temp.resolve("text"), "no PEM");
         told(
                 Reach.of(cluster).withTls(cluster.caFile(), text, cluster.clientKeyFile()),
-                text + " cannot be used (there is no certificate)");
+                text + " cannot be used (there is no certificate; expected PEM in UTF-8)");
         told(
                 Reach.of(cluster).withTls(cluster.caFile(), cluster.clientCertificateFile(), text),
-                text + " cannot be used (there is no private key)");
+                text + " cannot be used (there is no private key; expected PEM in UTF-8)");
         Path encrypted = Files.writeString(
                 temp.resolve("encrypted"),
                 "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----");
