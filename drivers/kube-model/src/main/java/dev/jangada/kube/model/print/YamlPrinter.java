@@ -84,8 +84,9 @@ public final class YamlPrinter implements ObjectPrinter {
         private static final Set<String> RESERVED =
                 Set.of("y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf");
 
+        /** The group is possessive, because backtracking needs stack for each word. */
         private static final Pattern WORD =
-                Pattern.compile("[A-Za-z_/][A-Za-z0-9_./+@(),;-]*(?:[ :=][A-Za-z0-9_./+@(),;=-]+)*");
+                Pattern.compile("[A-Za-z_/][A-Za-z0-9_./+@(),;-]*(?:[ :=][A-Za-z0-9_./+@(),;=-]+)*+");
 
         /** Two dots and more are no number. */
         private static final Pattern ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}(/\\d+)?");

@@ -116,6 +116,15 @@ class YamlPrinterTest {
                 .isEqualTo(data);
     }
 
+    @Test
+    void printsALineOfManyWords() throws IOException {
+        JsonNode tree = Json.mapper().readTree("""
+                {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"data":{"text":"%s"}}
+                """.formatted("word ".repeat(100_000) + "end"));
+
+        assertThat(readBack(tree, false)).isEqualTo(tree);
+    }
+
     private static String text(Random random) {
         String letters = "ab01 :#-\n\t'\"{}[],&*!|>%@`=~.\\/\u00e9";
         var text = new StringBuilder();
