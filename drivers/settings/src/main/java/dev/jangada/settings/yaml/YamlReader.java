@@ -1,7 +1,7 @@
 package dev.jangada.settings.yaml;
 
-import dev.jangada.kube.model.yaml.KubeYaml;
-import dev.jangada.kube.model.yaml.NoBreakSpace;
+import dev.jangada.kube.model.yaml.YamlCharacters;
+import java.io.StringReader;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -35,12 +35,14 @@ public final class YamlReader {
             Pattern.compile("[-+]?(?:\\.[0-9]+|[0-9]+(?:\\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?");
 
     private final String text;
+    private final YamlCharacters characters;
     private final Parser parser;
     private int line = 1;
 
     private YamlReader(String text) {
         this.text = text;
-        this.parser = KubeYaml.events(text);
+        this.characters = new YamlCharacters(new StringReader(text));
+        this.parser = characters.parser();
     }
 
     /**
@@ -77,6 +79,7 @@ public final class YamlReader {
 
     private Event take() throws MalformedYamlException {
         try {
+            characters.valueEnded();
             Event event = parser.getEvent();
             if (!event.is(Event.ID.StreamEnd)) {
                 line = event.getStartMark().getLine() + 1;
@@ -95,28 +98,20 @@ public final class YamlReader {
         return switch (e) {
             case MarkedYAMLException marked
             when marked.getProblemMark() != null
-                    && NoBreakSpace.line(marked.getProblemMark()).isPresent() ->
+                    && characters.noBreakSpaceNear(marked.getProblemMark()).isPresent() ->
                 new MalformedYamlException(
-                        NoBreakSpace.line(marked.getProblemMark()).getAsInt(), NO_BREAK_SPACE);
+                        characters.noBreakSpaceNear(marked.getProblemMark()).getAsInt(), NO_BREAK_SPACE);
             case MarkedYAMLException marked
             when marked.getProblemMark() != null ->
                 new MalformedYamlException(
-                        marked.getProblemMark().getIndex() < text.codePointCount(0, text.length())
+                        marked.getProblemMark().getIndex() < text.length()
                                 ? marked.getProblemMark().getLine() + 1
                                 : line,
                         firstLine(String.valueOf(marked.getProblem())));
-            case ReaderException character ->
-                new MalformedYamlException(lineOf(character.getPosition()), firstLine(String.valueOf(e.getMessage())));
+            case ReaderException _ ->
+                new MalformedYamlException(characters.lastLineRead(), firstLine(String.valueOf(e.getMessage())));
             default -> new MalformedYamlException(line, firstLine(String.valueOf(e.getMessage())));
         };
-    }
-
-    private int lineOf(int codePoints) {
-        return 1
-                + (int) text.codePoints()
-                        .limit(codePoints)
-                        .filter(c -> c == '\n')
-                        .count();
     }
 
     /** After the first line, the library's message quotes the file, which must not get into logs. */

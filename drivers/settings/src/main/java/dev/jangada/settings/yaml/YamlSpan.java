@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.events.CollectionStartEvent;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.NodeEvent;
@@ -49,8 +48,8 @@ public record YamlSpan(JsonNode value, int start, int end, int column, boolean i
     }
 
     private static YamlSpan read(String text, Parser parser, Event event) throws MalformedYamlException {
-        int start = index(text, event.getStartMark());
-        int end = index(text, event.getEndMark());
+        int start = event.getStartMark().getIndex();
+        int end = event.getEndMark().getIndex();
         if (event instanceof ScalarEvent scalar) {
             JsonNode value = YamlReader.scalar(scalar, 0) instanceof YamlValue.Nothing
                     ? NODES.nullNode()
@@ -77,14 +76,9 @@ public record YamlSpan(JsonNode value, int start, int end, int column, boolean i
         // The event ends at the first key or hyphen, or behind the hyphen if the list is not indented.
         int column = event.getEndMark().getColumn() - (!isMap && end > start && text.charAt(end - 1) == '-' ? 1 : 0);
         int last = collection.isFlow()
-                ? index(text, next.getEndMark())
+                ? next.getEndMark().getIndex()
                 : children.getLast().end();
         return new YamlSpan(isMap ? map : list, start, last, column, collection.isFlow(), List.copyOf(children));
-    }
-
-    /** The parser counts code points. */
-    private static int index(String text, Mark mark) {
-        return text.offsetByCodePoints(0, mark.getIndex());
     }
 
     /** The value of a key of this map. */

@@ -101,6 +101,6 @@ public final class KubeYaml {
      * secret.
      */
     public static Parser events(String text) {
-        return YamlToJson.parser(new YamlCharacters(new StringReader(text)));
+        return new YamlCharacters(new StringReader(text)).parser();
     }
 }

@@ -35,6 +35,9 @@ final class YamlScalars {
     /** The largest accepted exponent. */
     private static final int LARGEST_EXPONENT = 400;
 
+    /** A longer integer is a string for kubectl too, and converting it would take quadratic time. */
+    private static final int MAX_NUMBER_CHARACTERS = 1000;
+
     /** The prefix of YAML's standard tags. */
     private static final String CORE = "tag:yaml.org,2002:";
 
@@ -75,6 +78,9 @@ final class YamlScalars {
 
     /** The word as a number; null if it is not a number. */
     static @Nullable JsonNode number(String text) {
+        if (text.length() > MAX_NUMBER_CHARACTERS) {
+            return null;
+        }
         if (DECIMAL.matcher(text).matches()) {
             return whole(new BigInteger(digits(text)));
         }

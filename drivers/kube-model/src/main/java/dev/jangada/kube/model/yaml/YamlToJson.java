@@ -19,7 +19,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.AliasEvent;
@@ -29,7 +28,7 @@ import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.events.SequenceStartEvent;
 import org.yaml.snakeyaml.parser.Parser;
-import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.ReaderException;
 
 /**
  * Converts the documents of a YAML text to JSON, one after the other. Only anchored values are held in memory, until
@@ -74,14 +73,7 @@ final class YamlToJson {
     YamlToJson(Reader text, boolean repeatable) {
         this.repeatable = repeatable;
         this.text = new YamlCharacters(text);
-        this.parser = parser(this.text);
-    }
-
-    static Parser parser(YamlCharacters text) {
-        var options = new LoaderOptions();
-        options.setCodePointLimit(Integer.MAX_VALUE);
-        options.setProcessComments(false);
-        return new ParserImpl(text, options);
+        this.parser = this.text.parser();
     }
 
     /**
@@ -147,7 +139,11 @@ final class YamlToJson {
     private Event take() {
         try {
             text.valueEnded();
-            return parser.getEvent();
+            Event event = parser.getEvent();
+            if (event instanceof ScalarEvent scalar && scalar.getValue().length() > YamlWindow.MAX_VALUE_CHARACTERS) {
+                throw YamlWindow.valueTooLong(event.getEndMark().getLine() + 1);
+            }
+            return event;
         } catch (YAMLException e) {
             throw notYaml(e);
         }
@@ -158,11 +154,11 @@ final class YamlToJson {
         if (e.getCause() instanceof IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
-        if (text.unprintableLine() > 0 && !(e instanceof MarkedYAMLException)) {
-            return new Problem(ExitCode.USAGE, YamlMessage.CONTROL_CHARACTER, text.unprintableLine());
+        if (e instanceof ReaderException) {
+            return new Problem(ExitCode.USAGE, YamlMessage.CONTROL_CHARACTER, text.lastLineRead());
         }
         if (e instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
-            OptionalInt blank = NoBreakSpace.line(marked.getProblemMark());
+            OptionalInt blank = text.noBreakSpaceNear(marked.getProblemMark());
             if (blank.isPresent()) {
                 return new Problem(ExitCode.USAGE, YamlMessage.NO_BREAK_SPACE, blank.getAsInt());
             }

@@ -134,6 +134,12 @@ class KubeYamlTest {
     }
 
     @Test
+    void refusesAValueThatIsOneCharacterTooLong() {
+        assertThatThrownBy(() -> KubeYaml.read("a: " + "x".repeat((32 << 20) + 1)))
+                .hasMessageContaining("line 1 is longer than 32 MiB");
+    }
+
+    @Test
     void passesOverDocumentsWithoutContent() {
         assertThat(KubeYaml.read("---\n# nothing\n---\na: 1\n---\n")).hasToString("{\"a\":1}");
         assertThat(KubeYaml.read("# nothing\n")).hasToString("null");
