@@ -90,7 +90,10 @@ public record EtcdFinder(UserSetup user, EtcdOverrides overrides) {
         return name.map(known -> new EtcdAccess.Login(known, password(known)));
     }
 
-    /** The members that get a password. An address that does not say whether TLS is spoken there is tried with it first. */
+    /**
+     * The members that get a password. An address without a scheme is tried with TLS first, because no fixed default works: HTTP would
+     * expose the password to the network, and HTTPS would break ETCDCTL_ENDPOINTS values that etcdctl accepts.
+     */
     private static List<Endpoint> guarded(List<Endpoint> members) {
         return members.stream()
                 .map(member -> member.schemeGuessed() && !member.tls() && !member.isLocal() && speaksTls(member)
