@@ -83,4 +83,15 @@ class MirrorVariablesTest {
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("does not contain a valid PEM certificate");
     }
+
+    @Test
+    void theCaFileIsReadUpToItsLimit() throws IOException {
+        String pem = Authority.create("mirror").self().certificatePem();
+        Path file = Files.writeString(folder.resolve("ca.pem"), "\n".repeat((1 << 20) - pem.length()) + pem);
+        var mirror = new MirrorSettings(Optional.of("https://mirror"), Optional.empty(), Optional.of(file));
+        assertThat(MirrorCa.of(mirror).orElseThrow().pem()).isEqualToIgnoringNewLines(pem);
+
+        Files.writeString(file, "\n" + Files.readString(file));
+        assertThatThrownBy(() -> MirrorCa.of(mirror)).hasMessageContaining("exceeds the limit of 1,048,576 bytes");
+    }
 }

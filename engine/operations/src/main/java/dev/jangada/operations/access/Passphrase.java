@@ -49,7 +49,7 @@ public final class Passphrase {
      * @throws Problem if it is empty or too long, or has several lines
      */
     static Passphrase ofLine(String text, String from) {
-        String line = text.startsWith("\uFEFF") ? text.substring(1) : text;
+        String line = UserText.withoutByteOrderMark(text);
         // As Go's strings.TrimSpace, which restic uses.
         String trimmed = UserText.trimmed(line);
         if (trimmed.indexOf('\n') >= 0 || trimmed.indexOf('\r') >= 0) {
@@ -63,8 +63,9 @@ public final class Passphrase {
         if (text.isEmpty()) {
             throw new Problem(ExitCode.FAILED, AccessMessage.PASSPHRASE_EMPTY, from);
         }
-        if (text.length() > PassphraseSource.MOST_CHARACTERS) {
-            throw new Problem(ExitCode.FAILED, AccessMessage.PASSPHRASE_TOO_LONG, from);
+        if (text.codePointCount(0, text.length()) > PassphraseSource.MOST_CHARACTERS) {
+            throw new Problem(
+                    ExitCode.FAILED, AccessMessage.PASSPHRASE_TOO_LONG, from, PassphraseSource.MOST_CHARACTERS);
         }
     }
 

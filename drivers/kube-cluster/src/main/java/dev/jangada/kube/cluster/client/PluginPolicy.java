@@ -56,10 +56,14 @@ final class PluginPolicy {
         if (named.filter("off"::equals).isPresent()) {
             return new PluginPolicy(file, Json.object(), searchPath);
         }
+        String text = null;
         try {
-            return new PluginPolicy(file, preference(UserText.read(file, MOST_BYTES, ExitCode.FAILED)), searchPath);
+            text = UserText.read(file, MOST_BYTES, ExitCode.FAILED);
+            return new PluginPolicy(file, preference(text), searchPath);
         } catch (IOException | Problem e) {
-            if (named.isPresent()) {
+            // A file that is too large or in another encoding may still forbid the plugin.
+            boolean isRefused = text == null && e instanceof Problem;
+            if (named.isPresent() || isRefused) {
                 Problem why = e instanceof Problem problem ? problem : FileFailure.reason((IOException) e);
                 throw new Problem(e, ExitCode.FAILED, ClientMessage.BAD_KUBERC, file, why);
             }
