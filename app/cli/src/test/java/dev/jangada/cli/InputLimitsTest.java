@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each limit in limits.md: input of exactly that size is read, and larger input is refused with the limit in the message. */
+@Tag("gate")
+@Tag("objects")
 class InputLimitsTest {
 
     private static final int MIB = 1 << 20;

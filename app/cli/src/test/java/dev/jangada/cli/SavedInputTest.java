@@ -8,11 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Files as people save them give the result of a clean file, or a message with the cause. */
+@Tag("gate")
+@Tag("objects")
 class SavedInputTest {
 
     /** The third line of each text is indented, and has a key and a value. */
