@@ -58,9 +58,7 @@ class InputLimitsTest {
         write(
                 "mail.yaml",
                 "notify: {email: {host: 127.0.0.1, port: 1, user: u, passwordFile: input, from: a@example.org, to: [b@example.org]}}");
-        write("plain.yaml", KUBECONFIG.formatted("{token: t}"));
         Files.copy(SampleDumps.unpack().resolve("etcd.db"), folder.resolve("etcd.db"));
-        write("manifest.yaml", CONFIG_MAP + "small");
         write("hosts.ini", """
                 node1 ansible_host=127.0.0.1 ansible_port=1 ansible_ssh_common_args='-F %s'
                 [kube_control_plane]
@@ -89,7 +87,7 @@ class InputLimitsTest {
             1048576 | User last | last | hosts list --inventory @hosts.ini
             1048576 | wrong | expected NAME:HASH:ROLE | serve add-group ops --role view --users-file @input
             1048576 | wrong: 1 | unknown key "wrong" | cluster init @new --answers @input
-            8388608 | version: v1 | refuses connections | restore --from dump:@manifest.yaml --resource-modifiers @input --kubeconfig @plain.yaml
+            8388608 | `` | has no resource modifiers | move -n shop --to other --resource-modifiers @input
             """)
     void aFileIsReadUpToItsLimit(int limit, String content, String expected, String command) throws IOException {
         write("input", padded(content, limit));
