@@ -116,6 +116,25 @@ class InputLimitsTest {
     }
 
     @Test
+    void theLongestPassphraseDoesNotHideTheFailureOfItsProgram() throws IOException {
+        assertThat(run("repository init -r @repository --password-file @passphrase")
+                        .code())
+                .isZero();
+        write("input", "a".repeat(4096) + "\n");
+        String failing = "cat %s %s".formatted(folder.resolve("input"), folder.resolve("none"));
+
+        assertThat(CliResult.jangada(
+                                "backup",
+                                "list",
+                                "-r",
+                                folder.resolve("repository").toString(),
+                                "--password-command",
+                                failing)
+                        .err())
+                .contains("cat", "exit code 1");
+    }
+
+    @Test
     @Tag("lab")
     void anAwsProfileFileIsReadUpToItsLimit() throws IOException {
         String command = "backup list -r s3:http://127.0.0.1:1/bucket --password-file @passphrase";

@@ -86,12 +86,13 @@ public record PassphraseCommand(List<String> words) {
             builder.redirectInput(Redirect.INHERIT);
         }
         try (var child = new ChildProcess(builder.start())) {
-            String text = new String(child.output(PassphraseSource.MOST_CHARACTERS * 4 + 1), StandardCharsets.UTF_8);
-            int code = text.length() > PassphraseSource.MOST_CHARACTERS ? 0 : child.await();
+            int limit = PassphraseSource.MOST_CHARACTERS * 4;
+            byte[] output = child.output(limit + 1);
+            int code = output.length > limit ? 0 : child.await();
             if (code != 0) {
                 throw new Problem(ExitCode.FAILED, AccessMessage.PASSPHRASE_COMMAND_FAILED, program(), code);
             }
-            return text;
+            return new String(output, StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw failure(e);
         }

@@ -1,10 +1,12 @@
 package dev.jangada.repository.backend.s3;
 
+import dev.jangada.files.UserText;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.CredentialsFile;
 import dev.jangada.repository.messages.RepositoryMessage;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,14 +58,19 @@ record AwsProfiles(ProfileFile file) {
 
     private static ProfileFile read(Path file, ProfileFile.Type type) {
         try {
+            // The SDK has no limit on the size.
+            var _ = UserText.read(file, 1 << 20, ExitCode.FAILED);
             return ProfileFile.builder().content(file).type(type).build();
-        } catch (UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException e) {
             throw new Problem(
                     e,
                     ExitCode.FAILED,
                     RepositoryMessage.AWS_FILE_UNREADABLE,
                     file,
-                    FileFailure.reason(Objects.requireNonNull(e.getCause())));
+                    FileFailure.reason(
+                            e instanceof UncheckedIOException unchecked
+                                    ? Objects.requireNonNull(unchecked.getCause())
+                                    : e));
         } catch (IllegalArgumentException e) {
             // The SDK's message may contain a misplaced secret.
             Matcher line = LINE.matcher(String.valueOf(e.getMessage()));
