@@ -357,7 +357,7 @@ class ArrowsTest {
         "org.eclipse.angus..,dev.jangada.notify.mail..",
         "dev.jangada.etcd.client.grpc..,dev.jangada.etcd.client..",
         "org.bouncycastle..,dev.jangada.tls|dev.jangada.kube.storage.encryption..|dev.jangada.repository.crypto..|dev.jangada.server.http..|dev.jangada.server.login..|dev.jangada.hosts.pki..",
-        "org.apache.sshd..,dev.jangada.hosts.ssh..",
+        "org.apache.sshd..,dev.jangada.hosts.ssh..|dev.jangada.repository.backend.sftp..",
         "org.apache.commons.compress..,dev.jangada.kube.velero..|dev.jangada.etcd.storage",
         "com.google.re2j..,dev.jangada.kube.model.transform..",
         "software.amazon..,dev.jangada.repository.backend.s3..",

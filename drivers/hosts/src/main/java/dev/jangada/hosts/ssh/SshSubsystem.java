@@ -4,20 +4,17 @@ import dev.jangada.hosts.inventory.Become;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostValue;
 import dev.jangada.problem.Problem;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import org.apache.sshd.client.channel.ChannelSubsystem;
+import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.core.CoreModuleProperties;
 
 /**
- * Connects to a subsystem such as SFTP on a server that is not a host of the cluster, and may have no shell. Keys, configuration and the
+ * Logs in, for a subsystem such as SFTP, to a server that is not a host of the cluster, and may have no shell. Keys, configuration and the
  * check of the host key are the same as for hosts. A passphrase is asked for once, even if a connection is made again.
  */
 public final class SshSubsystem implements AutoCloseable {
@@ -28,7 +25,6 @@ public final class SshSubsystem implements AutoCloseable {
     /** What the server may send without waiting; enough for 500 MB/s at a round trip of 30 ms. Nothing is buffered for it. */
     private static final long WINDOW_BYTES = 16 << 20;
 
-    private final String name;
     private final SshTarget target;
     private final SshSessions sessions;
 
@@ -58,22 +54,11 @@ public final class SshSubsystem implements AutoCloseable {
     }
 
     /**
-     * An open subsystem on a connection of its own.
-     *
-     * @param input what is written and flushed here goes to the server; for one thread
-     * @param isConnected whether the connection still exists, which it may after the subsystem has ended
-     * @param disconnect ends the connection at once
-     */
-    public record Connection(OutputStream input, BooleanSupplier isConnected, Runnable disconnect) {}
-
-    /**
      * Reads the user's configuration, without contacting the server.
      *
-     * @param name the subsystem
      * @throws Problem if an option of OpenSSH cannot be followed
      */
-    public SshSubsystem(String name, Server server, SshUser user, SshPrompt prompt) {
-        this.name = name;
+    public SshSubsystem(Server server, SshUser user, SshPrompt prompt) {
         this.target = new SshTargets(user, Optional.empty()).of(server.host());
         target.allWarnings().forEach(prompt::warn);
         this.sessions = new SshSessions(new OneAtATime(prompt), Map.of(), SshConnector.USUAL_LIMIT);
@@ -81,33 +66,17 @@ public final class SshSubsystem implements AutoCloseable {
     }
 
     /**
-     * Connects and starts the subsystem.
+     * Logs in, with a connection of its own.
      *
-     * @param output receives what the server sends, on a thread that must not block
-     * @param ended runs when the subsystem or its connection has ended
      * @throws Problem if that fails; see {@link #isUnreachable}
      */
-    public Connection connect(OutputStream output, Runnable ended) {
-        HostSession session = login();
+    public ClientSession connect() {
         try {
+            HostSession session = sessions.connect(target, HostValue.NONE);
             CoreModuleProperties.WINDOW_SIZE.set(session, WINDOW_BYTES);
-            ChannelSubsystem channel = session.createSubsystemChannel(name);
-            channel.setOut(output);
-            channel.setErr(OutputStream.nullOutputStream());
-            channel.addCloseFutureListener(_ -> ended.run());
-            channel.open().verify(SshConnector.USUAL_LIMIT);
-            return new Connection(channel.getInvertedIn(), session::isOpen, () -> session.close(true));
-        } catch (IOException | IllegalStateException e) {
-            session.close(true);
-            throw SshFailure.of(target, SshConnector.USUAL_LIMIT, e);
-        }
-    }
-
-    /** The advice for a host names an option that applies to hosts only. */
-    private HostSession login() {
-        try {
-            return sessions.connect(target, HostValue.NONE);
+            return session;
         } catch (Problem problem) {
+            // The advice for a host names an option that applies to hosts only.
             if (problem.message() == SshMessage.HOST_KEY_UNKNOWN) {
                 throw new Problem(
                         problem.exitCode(),

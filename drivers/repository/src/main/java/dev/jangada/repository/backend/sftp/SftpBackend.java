@@ -21,11 +21,16 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.apache.sshd.sftp.client.SftpClient.Attributes;
+import org.apache.sshd.sftp.client.SftpClient.DirEntry;
+import org.apache.sshd.sftp.common.SftpConstants;
+import org.apache.sshd.sftp.common.SftpException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +54,8 @@ public final class SftpBackend implements Backend {
 
     /** A NAS may have to spin up its disks, or to sync a pack. */
     private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
+
+    private static final int MAX_REASON_LENGTH = 200;
 
     private static final int GROUP_READS = 0040;
     private static final int PRIVATE_FILE = 0600;
@@ -143,7 +150,7 @@ public final class SftpBackend implements Backend {
         } catch (SftpException e) {
             // The disk is looked at while the part that was written still fills it.
             Problem problem = writeFailure(files, e, handle.path(), payload.length());
-            files.attempt(SftpRequest.remove(temporary));
+            files.attempt(SftpFiles.remove(temporary));
             throw problem;
         }
     }
@@ -154,7 +161,7 @@ public final class SftpBackend implements Backend {
         try {
             files.write(path, payload, mode);
         } catch (SftpException e) {
-            if (!e.isMissing()) {
+            if (!SftpFiles.isMissing(e)) {
                 throw e;
             }
             requirePresent(files);
@@ -167,17 +174,17 @@ public final class SftpBackend implements Backend {
     private void makeDirectory(SftpFiles files, String path) throws SftpException {
         int mode = isShared() ? SHARED_DIRECTORY : PRIVATE_DIRECTORY;
         try {
-            files.change(parent(path), SftpRequest.makeDirectory(path, mode));
+            files.change(parent(path), SftpFiles.makeDirectory(path, mode));
             grantToGroup(files, path, mode);
         } catch (SftpException e) {
             if (files.stat(path).isPresent()) {
                 return;
             }
-            if (!e.isMissing() || parent(path).equals(path)) {
+            if (!SftpFiles.isMissing(e) || parent(path).equals(path)) {
                 throw e;
             }
             makeDirectory(files, parent(path));
-            if (!files.attempt(SftpRequest.makeDirectory(path, mode))
+            if (!files.attempt(SftpFiles.makeDirectory(path, mode))
                     && files.stat(path).isEmpty()) {
                 throw e;
             }
@@ -190,42 +197,42 @@ public final class SftpBackend implements Backend {
         if (isShared()) {
             // Other bits, such as setgid, are kept.
             files.stat(path)
-                    .filter(made -> (made.mode() & mode) != mode)
-                    .ifPresent(made -> files.attempt(SftpRequest.chmod(path, (made.mode() | mode) & 07777)));
+                    .filter(made -> (made.getPermissions() & mode) != mode)
+                    .ifPresent(made -> files.attempt(SftpFiles.chmod(path, (made.getPermissions() | mode) & 07777)));
         }
     }
 
     private static void replace(SftpFiles files, String temporary, String path, Payload payload) throws SftpException {
-        if (files.connection().offers(SftpRequest.POSIX_RENAME)) {
-            files.change(parent(path), SftpRequest.extended(SftpRequest.POSIX_RENAME, temporary, path));
+        if (files.offers(SftpFiles.POSIX_RENAME)) {
+            files.change(parent(path), SftpFiles.extended(SftpFiles.POSIX_RENAME, temporary, path));
             return;
         }
         try {
-            files.change(parent(path), SftpRequest.rename(temporary, path));
+            files.change(parent(path), SftpFiles.rename(temporary, path));
         } catch (SftpException e) {
             if (files.stat(path).isEmpty()) {
                 throw e;
             }
             if (Arrays.equals(files.read(path, Integer.MAX_VALUE), payload.bytes())) {
                 // Others may rely on the file, so it must not be missing for a moment.
-                files.attempt(SftpRequest.remove(temporary));
+                files.attempt(SftpFiles.remove(temporary));
             } else {
-                files.call(SftpRequest.remove(path));
-                files.change(parent(path), SftpRequest.rename(temporary, path));
+                files.call(SftpFiles.remove(path));
+                files.change(parent(path), SftpFiles.rename(temporary, path));
             }
         }
     }
 
     /** A hard link fails if the name exists. Renaming should too, but replaces the file on some servers. */
     private static CreateResult link(SftpFiles files, String temporary, String path) throws SftpException {
-        if (files.connection().offers(SftpRequest.HARDLINK)
-                && files.attempt(SftpRequest.extended(SftpRequest.HARDLINK, temporary, path))) {
-            files.change(parent(path), SftpRequest.remove(temporary));
+        if (files.offers(SftpFiles.HARDLINK)
+                && files.attempt(SftpFiles.extended(SftpFiles.HARDLINK, temporary, path))) {
+            files.change(parent(path), SftpFiles.remove(temporary));
             return CreateResult.CREATED;
         }
         if (files.stat(path).isEmpty()) {
             try {
-                files.change(parent(path), SftpRequest.rename(temporary, path));
+                files.change(parent(path), SftpFiles.rename(temporary, path));
                 return CreateResult.CREATED_NOT_ATOMICALLY;
             } catch (SftpException e) {
                 if (files.stat(path).isEmpty()) {
@@ -233,7 +240,7 @@ public final class SftpBackend implements Backend {
                 }
             }
         }
-        files.attempt(SftpRequest.remove(temporary));
+        files.attempt(SftpFiles.remove(temporary));
         return CreateResult.EXISTED;
     }
 
@@ -245,7 +252,7 @@ public final class SftpBackend implements Backend {
                     path(handle), handle.kind() == FileKind.STATUS ? FileKind.MAX_STATUS_BYTES : Integer.MAX_VALUE);
             if (handle.kind() == FileKind.CONFIG && !isOpened) {
                 isShared = files.stat(path(handle))
-                        .filter(config -> (config.mode() & GROUP_READS) != 0)
+                        .filter(config -> (config.getPermissions() & GROUP_READS) != 0)
                         .isPresent();
                 isOpened = true;
             }
@@ -274,10 +281,7 @@ public final class SftpBackend implements Backend {
     public long size(Handle handle) {
         SftpFiles files = server.files();
         try {
-            return files.connection()
-                    .call(SftpRequest.stat(path(handle)))
-                    .attributes()
-                    .size();
+            return files.attributes(path(handle)).getSize();
         } catch (SftpException e) {
             throw readFailure(files, e, handle);
         }
@@ -290,11 +294,11 @@ public final class SftpBackend implements Backend {
         String probe = probe(FileKind.LOCK);
         try {
             files.write(probe, Payload.of(List.of()), PRIVATE_FILE);
-            return files.stat(probe).map(SftpResponse.Attributes::modified).orElseGet(Instant::now);
+            return files.stat(probe).map(SftpBackend::modified).orElseGet(Instant::now);
         } catch (SftpException mayNotWrite) {
             return Instant.now();
         } finally {
-            files.attempt(SftpRequest.remove(probe));
+            files.attempt(SftpFiles.remove(probe));
         }
     }
 
@@ -304,44 +308,46 @@ public final class SftpBackend implements Backend {
 
     @Override
     public void list(FileKind kind, Listing listing) {
-        entries(kind, entry -> listing.file(entry.name(), entry.attributes().size()));
+        entries(
+                kind,
+                entry -> listing.file(entry.getFilename(), entry.getAttributes().getSize()));
     }
 
     @Override
     public Map<String, Instant> modificationTimes(FileKind kind) {
         var times = new HashMap<String, Instant>();
-        entries(kind, entry -> times.put(entry.name(), entry.attributes().modified()));
+        entries(kind, entry -> times.put(entry.getFilename(), modified(entry.getAttributes())));
         return times;
     }
 
-    private void entries(FileKind kind, Consumer<SftpResponse.Entry> each) {
+    private void entries(FileKind kind, Consumer<DirEntry> each) {
         if (kind == FileKind.CONFIG) {
             throw new IllegalArgumentException("there is only one configuration");
         }
         SftpFiles files = server.files();
-        Workers.<String, List<SftpResponse.Entry>>inOrder(
+        Workers.<String, List<DirEntry>>inOrder(
                 kind == FileKind.PACK ? packDirectories(files) : List.of(kind.directory()),
                 PARALLEL_LISTINGS,
                 directory -> entries(files, directory),
                 entries -> entries.stream()
-                        .filter(entry -> Handle.isName(kind, entry.name()))
+                        .filter(entry -> Handle.isName(kind, entry.getFilename()))
                         .forEach(each));
     }
 
     private List<String> packDirectories(SftpFiles files) {
         return entries(files, FileKind.PACK.directory()).stream()
-                .map(SftpResponse.Entry::name)
+                .map(DirEntry::getFilename)
                 .filter(name -> name.matches("[0-9a-f]{2}"))
                 .map(name -> FileKind.PACK.directory() + "/" + name)
                 .toList();
     }
 
     /** No directory means no files. */
-    private List<SftpResponse.Entry> entries(SftpFiles files, String directory) {
+    private List<DirEntry> entries(SftpFiles files, String directory) {
         try {
             return files.list(location.resolve(directory));
         } catch (SftpException e) {
-            if (!e.isMissing()) {
+            if (!SftpFiles.isMissing(e)) {
                 throw readFailure(e, directory);
             }
             requirePresent(files);
@@ -353,9 +359,9 @@ public final class SftpBackend implements Backend {
     public void remove(Handle handle) {
         SftpFiles files = server.files();
         try {
-            files.change(parent(path(handle)), SftpRequest.remove(path(handle)));
+            files.change(parent(path(handle)), SftpFiles.remove(path(handle)));
         } catch (SftpException e) {
-            if (!e.isMissing()) {
+            if (!SftpFiles.isMissing(e)) {
                 throw writeFailure(files, e, handle.path(), 0);
             }
         }
@@ -381,7 +387,7 @@ public final class SftpBackend implements Backend {
 
     private boolean deleteReserve(SftpFiles files) {
         isReserveChecked.set(false);
-        return files.attempt(SftpRequest.remove(location.resolve(DiskReserve.PATH)));
+        return files.attempt(SftpFiles.remove(location.resolve(DiskReserve.PATH)));
     }
 
     /** A server that forbids deleting says so for a missing file too. Otherwise, a user who may write to a directory may delete its files. */
@@ -398,19 +404,19 @@ public final class SftpBackend implements Backend {
 
     private static boolean mayDelete(SftpFiles files, String probe) {
         try {
-            files.call(SftpRequest.remove(probe));
+            files.call(SftpFiles.remove(probe));
         } catch (SftpException e) {
-            if (e.isDenied()) {
+            if (isDenied(e)) {
                 return false;
             }
         }
         try {
             files.write(probe, Payload.of(List.of()), PRIVATE_FILE);
-            files.call(SftpRequest.remove(probe));
+            files.call(SftpFiles.remove(probe));
             return true;
         } catch (SftpException e) {
             // Deleting also works on a full disk, and in a directory that does not exist.
-            return !e.isDenied();
+            return !isDenied(e);
         }
     }
 
@@ -425,11 +431,11 @@ public final class SftpBackend implements Backend {
                 directories,
                 PARALLEL_LISTINGS,
                 directory -> entries(files, directory).stream()
-                        .filter(entry -> TemporaryName.is(entry.name())
-                                && !entry.name().contains("/")
-                                && entry.attributes().modified().isBefore(before))
-                        .forEach(entry ->
-                                files.attempt(SftpRequest.remove(location.resolve(directory + "/" + entry.name())))));
+                        .filter(entry -> TemporaryName.is(entry.getFilename())
+                                && !entry.getFilename().contains("/")
+                                && modified(entry.getAttributes()).isBefore(before))
+                        .forEach(entry -> files.attempt(
+                                SftpFiles.remove(location.resolve(directory + "/" + entry.getFilename())))));
         if (files.disk(location.path())
                 .filter(disk -> DiskReserve.isNearlyFull(disk.free()))
                 .isPresent()) {
@@ -475,7 +481,7 @@ public final class SftpBackend implements Backend {
     }
 
     private RuntimeException readFailure(SftpFiles files, SftpException e, Handle handle) {
-        if (!e.isMissing()) {
+        if (!SftpFiles.isMissing(e)) {
             return readFailure(e, handle.path());
         }
         if (handle.kind() != FileKind.CONFIG) {
@@ -485,25 +491,49 @@ public final class SftpBackend implements Backend {
     }
 
     private Problem readFailure(SftpException e, String file) {
-        return e.isDenied()
+        return isDenied(e)
                 ? new Problem(e, ExitCode.FAILED, SftpMessage.SFTP_DENIED, location.below(file))
-                : new Problem(e, ExitCode.FAILED, RepositoryMessage.CANNOT_READ, location.below(file), e.reason());
+                : new Problem(e, ExitCode.FAILED, RepositoryMessage.CANNOT_READ, location.below(file), reason(e));
     }
 
     private Problem writeFailure(SftpFiles files, SftpException e, String file, long bytes) {
-        if (e.isDenied()) {
+        if (isDenied(e)) {
             return new Problem(e, ExitCode.FAILED, SftpMessage.SFTP_DENIED, location.below(file));
         }
-        Optional<SftpResponse.Disk> disk = files.disk(location.path());
-        if (disk.filter(SftpResponse.Disk::isReadOnly).isPresent()) {
+        Optional<SftpFiles.Disk> disk = files.disk(location.path());
+        if (disk.filter(SftpFiles.Disk::isReadOnly).isPresent()) {
             return new Problem(e, ExitCode.FAILED, RepositoryMessage.READ_ONLY, location);
         }
         // Other uploads that failed at the same time may have freed their space already.
-        return e.isFull()
+        return isFull(e)
                         || disk.filter(known -> DiskReserve.isNearlyFull(known.free() - CONNECTIONS * bytes))
                                 .isPresent()
                 ? new Problem(e, ExitCode.FAILED, RepositoryMessage.DISK_FULL, location)
-                : new Problem(e, ExitCode.FAILED, SftpMessage.SFTP_CANNOT_WRITE, location.below(file), e.reason());
+                : new Problem(e, ExitCode.FAILED, SftpMessage.SFTP_CANNOT_WRITE, location.below(file), reason(e));
+    }
+
+    private static boolean isDenied(SftpException e) {
+        return e.getStatus() == SftpConstants.SSH_FX_PERMISSION_DENIED;
+    }
+
+    /** Some servers send these codes of later versions in version 3 too. OpenSSH reports a general failure. */
+    private static boolean isFull(SftpException e) {
+        return e.getStatus() == SftpConstants.SSH_FX_NO_SPACE_ON_FILESYSTEM
+                || e.getStatus() == SftpConstants.SSH_FX_QUOTA_EXCEEDED
+                || reason(e).contains("no space left");
+    }
+
+    /** The server's own words. */
+    private static String reason(SftpException e) {
+        String reason = Objects.toString(e.getMessage(), "").replaceAll("\\p{Cntrl}", " ");
+        return reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH));
+    }
+
+    /** A file without a time never counts as old. */
+    private static Instant modified(Attributes file) {
+        return file.getModifyTime() == null
+                ? Instant.now()
+                : file.getModifyTime().toInstant();
     }
 
     private String path(Handle handle) {

@@ -1,236 +1,191 @@
 package dev.jangada.repository.backend.sftp;
 
-import dev.jangada.hosts.ssh.SshSubsystem;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.TransientException;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.sshd.client.channel.ChannelSubsystem;
+import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.common.SshConstants;
+import org.apache.sshd.common.channel.ChannelAsyncOutputStream;
+import org.apache.sshd.common.channel.ChannelOutputStream;
+import org.apache.sshd.common.io.AbstractIoWriteFuture;
+import org.apache.sshd.common.io.IoWriteFuture;
+import org.apache.sshd.common.session.Session;
+import org.apache.sshd.common.util.buffer.Buffer;
+import org.apache.sshd.common.util.buffer.ByteArrayBuffer;
+import org.apache.sshd.core.CoreModuleProperties;
+import org.apache.sshd.sftp.SftpModuleProperties;
+import org.apache.sshd.sftp.client.SftpVersionSelector;
+import org.apache.sshd.sftp.client.impl.DefaultSftpClient;
+import org.apache.sshd.sftp.common.SftpConstants;
+import org.apache.sshd.sftp.common.SftpException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One connection to an SFTP server, on which any number of requests are on their way at a time. A thread of its own sends them, so that an
- * interrupted caller cannot leave half a request behind. Once it is broken, every request fails with a {@link TransientException}.
- */
-final class SftpConnection implements AutoCloseable {
+/** One connection to an SFTP server, which all threads share. Once it is broken, every call fails with a {@link TransientException}. */
+final class SftpConnection extends DefaultSftpClient {
 
-    private static final int PROTOCOL_VERSION = 3;
+    /** An interrupt in the middle of a request would break the connection for all callers, so the library runs on other threads. */
+    private static final ExecutorService THREADS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("sftp").daemon().factory());
 
-    /** Every server reads and writes so many bytes at a time. */
-    private static final int MIN_DATA_BYTES = 32 << 10;
-
-    /** OpenSSH's limit. */
-    private static final int MAX_DATA_BYTES = 255 << 10;
-
-    private static final int MAX_RESPONSE_BYTES = 1 << 20;
-
-    private record Queued(SftpRequest request, int id) {}
+    /** Replaces the library's limit for each request, which may be queued behind many others on a slow line. */
+    private static final Duration NO_TIMEOUT = Duration.ofDays(365);
 
     private final Duration maxSilence;
-    private final BlockingQueue<Queued> unsent = new LinkedBlockingQueue<>();
-    private final Map<Integer, CompletableFuture<SftpResponse>> unanswered = new ConcurrentHashMap<>();
-    private final AtomicInteger nextId = new AtomicInteger(PROTOCOL_VERSION);
-    private final SshSubsystem.Connection ssh;
-    private final Thread sender;
-    private Set<String> extensions = Set.of();
-    private volatile int dataBytes = MIN_DATA_BYTES;
-    private volatile long heardAt = System.nanoTime();
-    private volatile @Nullable Problem failure;
+    private final AtomicReference<@Nullable SftpMessage> failure;
+    private final Buffer received;
+    private volatile long heardAt;
 
-    private SftpConnection(SshSubsystem server, Duration maxSilence) {
+    private SftpConnection(ClientSession session, Duration maxSilence, AtomicReference<@Nullable SftpMessage> failure)
+            throws IOException {
         this.maxSilence = maxSilence;
-        this.ssh = server.connect(new Receiver(), () -> fail(SftpMessage.SFTP_BROKEN));
-        this.sender = Thread.ofPlatform().name("sftp").daemon().unstarted(this::sendAll);
+        this.failure = failure;
+        this.received = new ByteArrayBuffer();
+        super(session, SftpVersionSelector.fixedVersionSelector(SftpConstants.SFTP_V3), null);
     }
 
     /**
-     * Connects.
+     * Starts SFTP in a session, which is closed with this connection.
      *
      * @param location for messages
      * @param maxSilence how long the server may send nothing while a response is awaited
-     * @throws Problem if the login fails, or the server does not start SFTP
+     * @throws Problem if the server does not start SFTP
      */
-    static SftpConnection open(SshSubsystem server, String location, Duration maxSilence) {
-        var connection = new SftpConnection(server, maxSilence);
+    static SftpConnection open(ClientSession session, String location, Duration maxSilence) {
+        SftpModuleProperties.SFTP_CHANNEL_OPEN_TIMEOUT.set(session, maxSilence);
+        CoreModuleProperties.IDLE_TIMEOUT.set(session, NO_TIMEOUT);
+        var failure = new AtomicReference<@Nullable SftpMessage>();
         try {
-            connection.sender.start();
-            connection.extensions = connection.call(SftpRequest.init()).extensions();
-        } catch (SftpException | TransientException e) {
-            boolean isRefused = connection.ssh.isConnected().getAsBoolean();
-            connection.close();
+            return new SftpConnection(session, maxSilence, failure);
+        } catch (IOException | IllegalStateException e) {
+            boolean isRefused = session.isOpen() || failure.get() != null;
+            session.close(true);
+            if (e.getCause() instanceof InterruptedException interrupt) {
+                throw cancelled(interrupt);
+            }
             throw isRefused
                     ? new Problem(e, ExitCode.FAILED, SftpMessage.SFTP_NOT_OFFERED, location)
                     : new TransientException(new Problem(e, ExitCode.FAILED, SftpMessage.SFTP_BROKEN));
-        } catch (RuntimeException e) {
-            connection.close();
+        }
+    }
+
+    /** The library would move a partial response with every SSH packet, which costs 0.25 s of processor time for each GB. */
+    @Override
+    protected int data(byte[] bytes, int start, int length) throws IOException {
+        heardAt = System.nanoTime();
+        received.putRawBytes(bytes, start, length);
+        try {
+            while (receive(received)) {
+                received.compact();
+            }
+            return length;
+        } catch (IOException e) {
+            failure.compareAndSet(null, SftpMessage.SFTP_MALFORMED);
             throw e;
         }
-        if (connection.offers(SftpRequest.LIMITS)) {
-            var _ = connection
-                    .send(SftpRequest.extended(SftpRequest.LIMITS))
-                    .response
-                    .thenAccept(connection::useLimits);
-        }
-        return connection;
     }
 
-    private void useLimits(SftpResponse limits) {
-        try {
-            dataBytes = Math.clamp(limits.dataLimit(), MIN_DATA_BYTES, MAX_DATA_BYTES);
-        } catch (SftpException _) {
-            // The smallest size works everywhere.
-        }
-    }
-
-    boolean offers(String extension) {
-        return extensions.contains(extension);
-    }
-
-    /** The most bytes that one request reads or writes. */
-    int dataBytes() {
-        return dataBytes;
-    }
-
-    boolean isOpen() {
-        return failure == null;
-    }
-
-    /** Sends a request and waits for its response. */
-    SftpResponse call(SftpRequest request) {
-        return send(request).await();
-    }
-
-    /** Sends a request without waiting. The server handles the requests for one file in their order. */
-    Pending send(SftpRequest request) {
-        int id = nextId.getAndIncrement();
-        var response = new CompletableFuture<SftpResponse>();
-        unanswered.put(id, response);
-        Problem broken = failure;
-        if (broken == null) {
-            unsent.add(new Queued(request, id));
-        } else {
-            response.completeExceptionally(broken);
-        }
-        return new Pending(response);
-    }
-
-    private void sendAll() {
-        try {
-            while (isOpen()) {
-                Queued next = unsent.take();
-                next.request.writeTo(ssh.input(), next.id);
-                if (unsent.isEmpty()) {
-                    ssh.input().flush();
-                }
+    /** Queues each request. The library would wait until the socket has taken it, which costs a tenth more processor time. */
+    @Override
+    protected ChannelSubsystem createSftpChannelSubsystem(ClientSession session) {
+        return new SftpChannelSubsystem() {
+            @Override
+            protected ChannelAsyncOutputStream createAsyncInput(Session unused) {
+                byte type = SshConstants.SSH_MSG_CHANNEL_DATA;
+                var queue = new ChannelOutputStream(this, getRemoteWindow(), NO_TIMEOUT, log, type, false);
+                return new ChannelAsyncOutputStream(this, type) {
+                    @Override
+                    public IoWriteFuture writeBuffer(Buffer request) throws IOException {
+                        queue.write(request.array(), request.rpos(), request.available());
+                        queue.flush();
+                        return AbstractIoWriteFuture.fulfilled(type, true);
+                    }
+                };
             }
-        } catch (IOException | InterruptedException _) {
-            // The requests that wait report it.
-        } finally {
-            fail(SftpMessage.SFTP_BROKEN);
+        };
+    }
+
+    /** Starts calls of the library. */
+    <T> Future<T> start(Callable<T> calls) {
+        return THREADS.submit(calls);
+    }
+
+    /**
+     * Waits as long as the server answers anything.
+     *
+     * @throws SftpException if the server has refused a request
+     */
+    <T> T await(Future<T> calls) throws SftpException {
+        while (true) {
+            long before = heardAt;
+            try {
+                return calls.get(maxSilence.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException e) {
+                if (heardAt == before) {
+                    throw fail(SftpMessage.SFTP_SILENT, e);
+                }
+            } catch (ExecutionException e) {
+                throw switch (e.getCause()) {
+                    case SftpException refusal -> throw refusal;
+                    case Error error -> throw error;
+                    case null, default -> fail(isOpen() ? SftpMessage.SFTP_MALFORMED : SftpMessage.SFTP_BROKEN, e);
+                };
+            } catch (InterruptedException e) {
+                throw cancelled(e);
+            }
         }
     }
 
-    private void fail(SftpMessage reason) {
-        Problem first = failure;
-        Problem why = first == null ? new Problem(ExitCode.FAILED, reason, maxSilence.toSeconds()) : first;
-        failure = why;
-        unanswered.values().forEach(response -> response.completeExceptionally(why));
+    private TransientException fail(SftpMessage reason, Exception cause) {
+        failure.compareAndSet(null, reason);
+        close();
+        return new TransientException(
+                new Problem(cause, ExitCode.FAILED, Objects.requireNonNull(failure.get()), maxSilence.toSeconds()));
+    }
+
+    private static CancellationException cancelled(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        var cancelled = new CancellationException("interrupted");
+        cancelled.initCause(cause);
+        return cancelled;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return getClientSession().isOpen() && super.isOpen();
     }
 
     @Override
     public void close() {
-        fail(SftpMessage.SFTP_BROKEN);
-        ssh.disconnect().run();
-        sender.interrupt();
+        getClientSession().close(true);
     }
 
-    /** A request that was sent. */
-    final class Pending {
-        private final CompletableFuture<SftpResponse> response;
-
-        private Pending(CompletableFuture<SftpResponse> response) {
-            this.response = response;
-        }
-
-        /** Waits as long as the server answers anything, because the request may be queued behind many others. */
-        SftpResponse await() {
-            while (true) {
-                long before = heardAt;
-                try {
-                    return response.get(maxSilence.toNanos(), TimeUnit.NANOSECONDS);
-                } catch (TimeoutException e) {
-                    if (heardAt == before) {
-                        fail(SftpMessage.SFTP_SILENT);
-                    }
-                } catch (ExecutionException e) {
-                    throw new TransientException((Problem) Objects.requireNonNull(e.getCause()));
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                    var cancelled = new CancellationException("interrupted");
-                    cancelled.initCause(e);
-                    throw cancelled;
-                }
-            }
-        }
+    /** Sends a request that opens a file. */
+    byte[] openWith(Buffer request) throws IOException {
+        return checkHandle(SftpConstants.SSH_FXP_OPEN, request);
     }
 
-    /** Splits what the server sends into responses. */
-    private final class Receiver extends OutputStream {
-        private final ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
-        private ByteBuffer part = length;
+    /** Waits for the status of a request that was {@linkplain #send sent}. */
+    void requireSuccess(int id) throws IOException {
+        checkResponseStatus(response(SftpConstants.SSH_FXP_STATUS, id));
+    }
 
-        @Override
-        public void write(int one) {
-            write(new byte[] {(byte) one}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int count) {
-            heardAt = System.nanoTime();
-            for (int at = offset; at < offset + count && isOpen(); ) {
-                int taken = Math.min(part.remaining(), offset + count - at);
-                part.put(bytes, at, taken);
-                at += taken;
-                if (!part.hasRemaining()) {
-                    part = length.hasRemaining() ? deliver(part.flip()) : allocate();
-                }
-            }
-        }
-
-        private ByteBuffer allocate() {
-            int size = length.getInt(0);
-            length.clear();
-            if (size <= Integer.BYTES || size > MAX_RESPONSE_BYTES) {
-                fail(SftpMessage.SFTP_MALFORMED);
-                return length;
-            }
-            return ByteBuffer.allocate(size);
-        }
-
-        /** The response to the first request has the version in place of an ID. */
-        private ByteBuffer deliver(ByteBuffer packet) {
-            int type = Byte.toUnsignedInt(packet.get());
-            CompletableFuture<SftpResponse> waiting = unanswered.remove(packet.getInt());
-            if (waiting == null) {
-                fail(SftpMessage.SFTP_MALFORMED);
-            } else {
-                waiting.complete(new SftpResponse(type, packet));
-            }
-            return length;
-        }
+    /** Waits for the next entries of a directory; none at its end. */
+    List<DirEntry> entries(int id) throws IOException {
+        return Objects.requireNonNullElse(
+                checkDirResponse(response(SftpConstants.SSH_FXP_READDIR, id), null), List.of());
     }
 }

@@ -14,7 +14,7 @@ final class SftpServer implements AutoCloseable {
     private final SftpLocation location;
     private final Duration maxSilence;
     private @Nullable SshSubsystem ssh;
-    private @Nullable SftpConnection connection;
+    private @Nullable SftpFiles files;
     private @Nullable RuntimeException lastFailure;
     private final AtomicInteger failures = new AtomicInteger();
     private boolean isClosed;
@@ -36,25 +36,25 @@ final class SftpServer implements AutoCloseable {
             if (isClosed) {
                 throw new CancellationException("the repository is closed");
             }
-            if (connection == null || !connection.isOpen()) {
+            if (files == null || !files.connection().isOpen()) {
                 if (failures.get() != before && lastFailure != null) {
                     throw lastFailure;
                 }
-                connection = connect();
+                files = new SftpFiles(connect());
             }
-            return new SftpFiles(connection);
+            return files;
         }
     }
 
     private SftpConnection connect() {
-        if (connection != null) {
-            connection.close();
+        if (files != null) {
+            files.connection().close();
         }
         try {
             if (ssh == null) {
-                ssh = new SshSubsystem("sftp", location.server(), location.person(), location.prompt());
+                ssh = new SshSubsystem(location.server(), location.person(), location.prompt());
             }
-            return SftpConnection.open(ssh, location.server().address(), maxSilence);
+            return SftpConnection.open(ssh.connect(), location.server().address(), maxSilence);
         } catch (Problem | TransientException e) {
             lastFailure = e instanceof Problem problem && SshSubsystem.isUnreachable(problem)
                     ? new TransientException(problem)
@@ -67,8 +67,8 @@ final class SftpServer implements AutoCloseable {
     @Override
     public synchronized void close() {
         isClosed = true;
-        if (connection != null) {
-            connection.close();
+        if (files != null) {
+            files.connection().close();
         }
         if (ssh != null) {
             ssh.close();

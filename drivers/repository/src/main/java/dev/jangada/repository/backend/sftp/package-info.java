@@ -1,4 +1,4 @@
-/** Stores a repository on an SFTP server. It speaks the protocol itself, over the SSH client of {@code hosts}, and must not use the SSH library. */
+/** Stores a repository on an SFTP server. It logs in with the SSH client of {@code hosts}. */
 @NullMarked
 package dev.jangada.repository.backend.sftp;
 

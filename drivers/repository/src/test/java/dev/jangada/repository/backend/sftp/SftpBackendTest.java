@@ -38,12 +38,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("release")
 @Tag("storage")
@@ -151,6 +154,20 @@ class SftpBackendTest extends BackendContract {
     }
 
     @Test
+    void anInterruptedCallerLeavesTheConnectionToTheOthers() {
+        byte[] content = content(1, 5_000_000);
+        Handle pack = handle(FileKind.PACK, content);
+        backend().save(pack, Payload.of(content));
+        for (int i = 0; i < 5; i++) {
+            Thread.currentThread().interrupt();
+            assertThatThrownBy(() -> backend().save(pack, Payload.of(content)))
+                    .isInstanceOf(CancellationException.class);
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(backend().load(pack)).isEqualTo(content);
+        }
+    }
+
+    @Test
     void aLargeDirectoryIsListed() throws IOException {
         Path snapshots = Files.createDirectories(place().resolve("snapshots"));
         for (int i = 0; i < 1500; i++) {
@@ -212,9 +229,10 @@ class SftpBackendTest extends BackendContract {
         assertThat(exists.apply(withKey)).isFalse();
     }
 
-    @Test
-    void aServerWithoutSftpIsNotTriedAgain() {
-        try (SshServer shellOnly = SshServer.start()) {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Subsystem sftp /bin/echo Welcome to this NAS; cat >/dev/null"})
+    void aServerWithoutSftpIsNotTriedAgain(String option) {
+        try (SshServer shellOnly = SshServer.start(option)) {
             shellOnly.authorize(Path.of(nas.key() + ".pub"));
             assertThatThrownBy(() -> {
                         Files.writeString(
