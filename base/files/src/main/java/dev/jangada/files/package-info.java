@@ -1,5 +1,5 @@
 /**
- * Atomic and private files and directories, the user's directories, and text files of users.
+ * Atomic and private files and directories, the user's directories, text files of users, child processes and shell quoting.
  *
  * <p>Begin with {@link dev.jangada.files.AtomicFile}. It also works on network shares and USB sticks without hard
  * links, permissions or syncing of directories.

@@ -6,6 +6,7 @@ import dev.jangada.etcd.storage.bolt.BoltFile;
 import dev.jangada.etcd.storage.mvcc.RecordRules;
 import dev.jangada.etcd.storage.wal.Replay;
 import dev.jangada.files.FileFormat;
+import dev.jangada.files.Shell;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.LocalizedMessage;
@@ -115,7 +116,7 @@ final class EtcdFileOpener {
 
     /** Names other file formats in the message, so that nobody deletes an intact copy as a corrupt database. */
     private void requireDatabase(FileFormat signature) {
-        String quoted = "'" + path.toString().replace("'", "'\\''") + "'";
+        String quoted = Shell.word(path.toString());
         switch (signature) {
             case XZ ->
                 throw new Problem(ExitCode.FAILED, EtcdFileMessage.PACKED, path, "xz -dc " + quoted + " > snapshot.db");

@@ -160,9 +160,9 @@ class ArchiveTest {
     /** A good copy that is called damaged is thrown away. */
     @ParameterizedTest
     @CsvSource({
-        "fd377a585a0000, xz -dc '",
-        "425a68393141, bzip2 -dc '",
-        "377abcaf271c, 7z x '",
+        "fd377a585a0000, xz -dc /",
+        "425a68393141, bzip2 -dc /",
+        "377abcaf271c, 7z x /",
         "53514c69746520666f726d6174203300, is a SQLite database",
         "6b696e643a204c697374, is a text file"
     })
