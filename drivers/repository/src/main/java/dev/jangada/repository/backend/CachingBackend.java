@@ -1,7 +1,6 @@
 package dev.jangada.repository.backend;
 
 import dev.jangada.files.PrivateFiles;
-import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
@@ -15,11 +14,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -34,11 +31,10 @@ import java.util.UUID;
  * <p>After a failed write to the cache, nothing more is cached. Parts of a pack are then fetched directly, because
  * fetching the whole pack for each part would be slow.
  */
-public final class CachingBackend implements Backend {
+public final class CachingBackend extends ForwardingBackend {
 
     private static final int STRIPES = 64;
 
-    private final Backend inner;
     private final Path directory;
     private final Object[] stripes = new Object[STRIPES];
     private volatile boolean isWritable = true;
@@ -49,19 +45,9 @@ public final class CachingBackend implements Backend {
      * @param directory the cache directory of this repository; created when needed, with mode 0700
      */
     public CachingBackend(Backend inner, Path directory) {
-        this.inner = inner;
+        super(inner);
         this.directory = directory;
         Arrays.setAll(stripes, i -> new Object());
-    }
-
-    @Override
-    public String location() {
-        return inner.location();
-    }
-
-    @Override
-    public int connections() {
-        return inner.connections();
     }
 
     @Override
@@ -70,11 +56,6 @@ public final class CachingBackend implements Backend {
         if (isCacheable(handle)) {
             cache(handle, payload);
         }
-    }
-
-    @Override
-    public CreateResult create(Handle handle, Payload payload) {
-        return inner.create(handle, payload);
     }
 
     @Override
@@ -119,21 +100,6 @@ public final class CachingBackend implements Backend {
         return cached(handle, offset, length).orElseGet(() -> inner.load(handle, offset, length));
     }
 
-    @Override
-    public long size(Handle handle) {
-        return inner.size(handle);
-    }
-
-    @Override
-    public Map<String, Instant> modificationTimes(FileKind kind) {
-        return inner.modificationTimes(kind);
-    }
-
-    @Override
-    public Instant now() {
-        return inner.now();
-    }
-
     /** Also drops cached copies of files that no longer exist. */
     @Override
     public void list(FileKind kind, Listing listing) {
@@ -170,21 +136,6 @@ public final class CachingBackend implements Backend {
     }
 
     @Override
-    public Optional<Problem> checkDeletePermission(Set<FileKind> kinds) {
-        return inner.checkDeletePermission(kinds);
-    }
-
-    @Override
-    public void deleteLeftovers(Instant before) {
-        inner.deleteLeftovers(before);
-    }
-
-    @Override
-    public Backend nested(String directory) {
-        return inner.nested(directory);
-    }
-
-    @Override
     public Scope listingTwice() {
         return inner.listingTwice();
     }
@@ -192,11 +143,6 @@ public final class CachingBackend implements Backend {
     @Override
     public void expireListings() {
         inner.expireListings();
-    }
-
-    @Override
-    public void close() {
-        inner.close();
     }
 
     private static boolean isCacheable(Handle handle) {

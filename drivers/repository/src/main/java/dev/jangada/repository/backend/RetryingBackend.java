@@ -20,11 +20,10 @@ import org.jspecify.annotations.Nullable;
  * Retries temporary failures of a backend; after the last attempt it throws a {@link Problem}. It also asks again where a wrong answer
  * would be taken for a loss, or for the permission to delete.
  */
-public final class RetryingBackend implements Backend {
+public final class RetryingBackend extends ForwardingBackend {
 
     private static final Set<FileKind> OFTEN_ABSENT = EnumSet.of(FileKind.CONFIG, FileKind.LOCK, FileKind.STATUS);
 
-    private final Backend inner;
     private final RetryPolicy policy;
     private final UnreadableFiles unreadable;
 
@@ -41,20 +40,10 @@ public final class RetryingBackend implements Backend {
 
     private RetryingBackend(
             Backend inner, RetryPolicy policy, AtomicInteger openScopes, @Nullable UnreadableFiles outer) {
+        super(inner);
         this.openScopes = openScopes;
         this.unreadable = new UnreadableFiles(inner, policy, outer);
-        this.inner = inner;
         this.policy = policy;
-    }
-
-    @Override
-    public String location() {
-        return inner.location();
-    }
-
-    @Override
-    public int connections() {
-        return inner.connections();
     }
 
     @Override
@@ -235,11 +224,6 @@ public final class RetryingBackend implements Backend {
     @Override
     public Optional<Versions> versions() {
         return inner.versions().map(versions -> new RetryingVersions(versions, policy, location()));
-    }
-
-    @Override
-    public void close() {
-        inner.close();
     }
 
     private <T> T trying(Supplier<T> call) {

@@ -1,35 +1,29 @@
 package dev.jangada.repository.read;
 
-import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.Backend;
-import dev.jangada.repository.backend.CreateResult;
 import dev.jangada.repository.backend.FileKind;
+import dev.jangada.repository.backend.ForwardingBackend;
 import dev.jangada.repository.backend.Handle;
-import dev.jangada.repository.backend.Payload;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.PackedBlob;
 import dev.jangada.repository.index.MasterIndex;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A wrapper for reading most of a snapshot: it also fetches the data that follows the requested part of a pack, because
  * files are usually read in the order in which they were written. Keeps at most eight parts of 4 MiB each, or of one
  * blob if that is longer.
  */
-public final class ReadAheadBackend implements Backend {
+public final class ReadAheadBackend extends ForwardingBackend {
 
     private static final int PIECE = 4 << 20;
     private static final int PIECES = 8;
     private static final int STRIPES = 16;
 
-    private final Backend inner;
     private final MasterIndex index;
     private final Deque<Piece> pieces = new ArrayDeque<>();
     private final Object[] stripes = new Object[STRIPES];
@@ -40,7 +34,7 @@ public final class ReadAheadBackend implements Backend {
      * @param index determines where packs end
      */
     public ReadAheadBackend(Backend inner, MasterIndex index) {
-        this.inner = inner;
+        super(inner);
         this.index = index;
         Arrays.setAll(stripes, i -> new Object());
     }
@@ -98,74 +92,9 @@ public final class ReadAheadBackend implements Backend {
     }
 
     @Override
-    public String location() {
-        return inner.location();
-    }
-
-    @Override
-    public int connections() {
-        return inner.connections();
-    }
-
-    @Override
-    public void save(Handle handle, Payload payload) {
-        inner.save(handle, payload);
-    }
-
-    @Override
-    public CreateResult create(Handle handle, Payload payload) {
-        return inner.create(handle, payload);
-    }
-
-    @Override
-    public byte[] load(Handle handle) {
-        return inner.load(handle);
-    }
-
-    @Override
-    public long size(Handle handle) {
-        return inner.size(handle);
-    }
-
-    @Override
-    public Map<String, Instant> modificationTimes(FileKind kind) {
-        return inner.modificationTimes(kind);
-    }
-
-    @Override
-    public Instant now() {
-        return inner.now();
-    }
-
-    @Override
-    public void list(FileKind kind, Listing listing) {
-        inner.list(kind, listing);
-    }
-
-    @Override
     public void remove(Handle handle) {
         inner.remove(handle);
         invalidateCache(handle);
-    }
-
-    @Override
-    public Optional<Problem> checkDeletePermission(Set<FileKind> kinds) {
-        return inner.checkDeletePermission(kinds);
-    }
-
-    @Override
-    public void deleteLeftovers(Instant before) {
-        inner.deleteLeftovers(before);
-    }
-
-    @Override
-    public Backend nested(String directory) {
-        return inner.nested(directory);
-    }
-
-    @Override
-    public void close() {
-        inner.close();
     }
 
     /** A cached part of a pack. */
