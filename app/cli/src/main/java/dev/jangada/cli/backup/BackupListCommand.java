@@ -215,7 +215,12 @@ final class BackupListCommand implements Callable<Integer> {
         }
         row.add(completeness(terminal, listing.condition(backup)));
         if (some) {
-            row.add(terminal.text(BackupCommandMessage.of(backup.holds())));
+            row.add(terminal.text(
+                    switch (backup.holds()) {
+                        case ALL -> BackupCommandMessage.HOLDS_ALL;
+                        case SELECTION -> BackupCommandMessage.HOLDS_SELECTION;
+                        case PART -> BackupCommandMessage.HOLDS_PART;
+                    }));
         }
         row.add(evidence.verification(backup).map(entry -> yes(entry.good())).orElse("-"));
         if (!drills.drills().isEmpty()) {

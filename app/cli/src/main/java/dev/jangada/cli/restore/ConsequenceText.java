@@ -8,6 +8,7 @@ import dev.jangada.kube.cluster.restore.readiness.Readiness;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.restore.ApplyMessage;
 import dev.jangada.operations.restore.ReadinessResult;
+import dev.jangada.operations.restore.RestoreHeadings;
 import dev.jangada.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,7 @@ final class ConsequenceText {
     }
 
     private static void printHeading(Terminal terminal, ConsequenceType.Category category, String rest) {
-        String text = terminal.text(ApplyMessage.of(category)) + ":" + rest;
+        String text = terminal.text(RestoreHeadings.of(category)) + ":" + rest;
         switch (category) {
             case DATA_LOSS, EXTERNAL -> terminal.paragraph(Colour.RED, text);
             case REVERTED, DISRUPTION, STARTS -> terminal.paragraph(Colour.YELLOW, text);

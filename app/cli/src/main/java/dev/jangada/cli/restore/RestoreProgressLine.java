@@ -7,7 +7,7 @@ import dev.jangada.kube.cluster.restore.Outcome;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreListener;
 import dev.jangada.kube.model.order.Wave;
-import dev.jangada.operations.restore.ApplyMessage;
+import dev.jangada.operations.restore.RestoreHeadings;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -39,7 +39,7 @@ final class RestoreProgressLine implements RestoreListener {
 
     @Override
     public void onWave(Wave wave) {
-        progress.stage(terminal.text(ApplyMessage.of(wave)));
+        progress.stage(terminal.text(RestoreHeadings.of(wave)));
     }
 
     @Override

@@ -41,7 +41,7 @@ public sealed interface KeepReason {
         @Override
         public String in(Locale locale) {
             RetentionMessage words = oldest ? RetentionMessage.KEPT_OLDEST : RetentionMessage.KEPT_COUNTED;
-            return words.in(locale, RetentionMessage.of(bucket).in(locale));
+            return words.in(locale, bucket.in(locale));
         }
     }
 
@@ -55,7 +55,7 @@ public sealed interface KeepReason {
         @Override
         public String in(Locale locale) {
             RetentionMessage words = oldest ? RetentionMessage.KEPT_OLDEST_WITHIN : RetentionMessage.KEPT_WITHIN;
-            return words.in(locale, RetentionMessage.of(bucket).in(locale), age);
+            return words.in(locale, bucket.in(locale), age);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.jangada.backup.retention;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.temporal.IsoFields;
+import java.util.Locale;
 
 /** A calendar period of which the newest backup is kept, in the backup's time zone. */
 public enum RetentionPeriod {
@@ -58,5 +59,10 @@ public enum RetentionPeriod {
             case MONTHLY -> date / 100;
             case YEARLY -> time.getYear();
         };
+    }
+
+    /** The name of the period in a language. */
+    String in(Locale locale) {
+        return RetentionMessage.valueOf(name()).in(locale);
     }
 }

@@ -8,7 +8,10 @@ import dev.jangada.operations.catalog.RepositoryCatalog;
 import dev.jangada.operations.catalog.RestorePoint;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
+import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.exec.AnnotationMessage;
 import dev.jangada.volumes.plan.PlanMessage;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.VolumeBackup;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What a drill says about volume data. */
 final class VolumeCheck {
@@ -127,7 +131,7 @@ final class VolumeCheck {
                     run.gaps().size() - 1));
         }
         List<VolumeRun.Missing> dumps = run.notCovered().stream()
-                .filter(skipped -> PlanMessage.isSkippedDump(skipped.reason()))
+                .filter(skipped -> isSkippedDump(skipped.reason()))
                 .toList();
         if (!dumps.isEmpty()) {
             results.add(CheckResult.notChecked(
@@ -137,5 +141,16 @@ final class VolumeCheck {
                     dumps.size() - 1,
                     dumps.getFirst().reason().localized()));
         }
+    }
+
+    /** Whether what a run has skipped for this reason is a database dump that was asked for. */
+    private static boolean isSkippedDump(Remark reason) {
+        return Stream.of(
+                        PlanMessage.DUMP_WITHOUT_POD,
+                        DatabaseMessage.DUMP_NOT_ALLOWED,
+                        AnnotationMessage.ANNOTATION_INVALID_DUMP,
+                        AnnotationMessage.ANNOTATION_INVALID_CHOICE,
+                        AnnotationMessage.ANNOTATION_UNKNOWN_CONTAINER)
+                .anyMatch(message -> message.code().equals(reason.code()));
     }
 }

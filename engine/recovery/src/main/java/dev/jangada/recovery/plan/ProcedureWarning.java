@@ -20,11 +20,6 @@ public interface ProcedureWarning extends Warning {
         };
     }
 
-    /** The warning with its arguments. */
-    default LocalizedMessage of(Object... arguments) {
-        return new LocalizedMessage(this, List.of(arguments));
-    }
-
     /** Whether a message says that a part is left to the user. */
     static boolean isUndone(LocalizedMessage message) {
         return message.message() instanceof ProcedureWarning warning && warning.handling() == Handling.UNDONE;

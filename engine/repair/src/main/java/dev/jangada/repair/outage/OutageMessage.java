@@ -52,10 +52,6 @@ enum OutageMessage implements Message {
     NO_RESPONSE,
     NO_RESPONSE_REMEDY;
 
-    LocalizedMessage of(Object... arguments) {
-        return new LocalizedMessage(this, List.of(arguments));
-    }
-
     /** The message with the names of hosts as argument 0, their number as 1, and then the others. */
     LocalizedMessage about(List<String> hosts, Object... others) {
         return of(Stream.concat(Stream.of(String.join(", ", hosts), hosts.size()), Stream.of(others))

@@ -7,7 +7,7 @@ import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
-import dev.jangada.volumes.exec.AnnotationMessage;
+import dev.jangada.volumes.exec.ExecFailure;
 import dev.jangada.volumes.exec.MarkedOutput;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,7 +52,7 @@ public final class DumpStream extends InputStream {
 
     /** Starts a command of the user. */
     public static DumpStream start(PodExec exec, Container container, List<String> command) {
-        return start(exec, container, command, AnnotationMessage::reason);
+        return start(exec, container, command, ExecFailure::reason);
     }
 
     /** @param reason words a failure of the command */

@@ -10,7 +10,7 @@ import dev.jangada.kube.cluster.exec.ExecSession;
 import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import dev.jangada.volumes.exec.AnnotationMessage;
+import dev.jangada.volumes.exec.ExecFailure;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.store.StoredDump;
@@ -175,7 +175,7 @@ public final class LoadableDump {
                             ExitCode.FAILED,
                             DatabaseMessage.LOAD_FAILED,
                             container.podName(),
-                            AnnotationMessage.reason(result));
+                            ExecFailure.reason(result));
                 }
             } catch (Problem problem) {
                 throw problem.is(DatabaseMessage.LOAD_FAILED) || problem.is(DatabaseMessage.LOAD_REFUSED)

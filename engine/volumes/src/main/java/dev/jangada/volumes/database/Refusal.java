@@ -3,7 +3,7 @@ package dev.jangada.volumes.database;
 import dev.jangada.kube.cluster.exec.ExecResult;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
-import dev.jangada.volumes.exec.AnnotationMessage;
+import dev.jangada.volumes.exec.ExecFailure;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -48,7 +48,7 @@ public enum Refusal {
     public static LocalizedMessage reason(ExecResult result) {
         return of(result)
                 .map(refusal -> LocalizedMessage.of(refusal.message, result.errors()))
-                .orElseGet(() -> AnnotationMessage.reason(result));
+                .orElseGet(() -> ExecFailure.reason(result));
     }
 
     /** Whether it is useless to wait for a server that is starting. */

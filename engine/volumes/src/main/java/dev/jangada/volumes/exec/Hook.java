@@ -86,7 +86,7 @@ record Hook(String annotation, Container container, List<String> command, Durati
         return result.succeeded()
                 ? Optional.empty()
                 : Optional.of(LocalizedMessage.of(
-                        HookWarning.HOOK_FAILED, container.podName(), annotation, AnnotationMessage.reason(result)));
+                        HookWarning.HOOK_FAILED, container.podName(), annotation, ExecFailure.reason(result)));
     }
 
     /** Like {@link #run}, with every failure as the result. */

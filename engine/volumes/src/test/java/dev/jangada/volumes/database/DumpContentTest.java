@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.kube.cluster.exec.ExecResult;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.volumes.exec.AnnotationMessage;
+import dev.jangada.volumes.exec.ExecFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("databases")
 class DumpContentTest {
     private static DumpContent ended(String hex, String errors) {
-        var content = new DumpContent("shop/db-0", AnnotationMessage::reason);
+        var content = new DumpContent("shop/db-0", ExecFailure::reason);
         byte[] output = HexFormat.of().parseHex(hex);
         for (int i = 0; i < output.length; i++) {
             content.add(output, i, 1);
@@ -81,7 +82,7 @@ class DumpContentTest {
 
     @Test
     void aMysqlRowThatNoServerAcceptsIsAWarning() {
-        var content = new DumpContent("shop/db-0", AnnotationMessage::reason);
+        var content = new DumpContent("shop/db-0", ExecFailure::reason);
         byte[] header = "-- MariaDB dump 10.19\nSET NAMES utf8mb4;\n".getBytes(StandardCharsets.UTF_8);
         byte[] mebibyte = "A".repeat(1 << 20).getBytes(StandardCharsets.UTF_8);
         content.add(header, 0, header.length);

@@ -9,6 +9,7 @@ import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.restore.ApplyMessage;
+import dev.jangada.operations.restore.RestoreHeadings;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Note;
 import dev.jangada.server.frame.Sentences;
@@ -65,7 +66,8 @@ final class ConsequenceList {
         };
         return groups.isEmpty()
                 ? Html.NONE
-                : note.section(category.code(), ApplyMessage.of(category), each(groups, group -> group(format, group)));
+                : note.section(
+                        category.code(), RestoreHeadings.of(category), each(groups, group -> group(format, group)));
     }
 
     private static Html group(LocaleFormat format, ConsequenceSummary.Group group) {

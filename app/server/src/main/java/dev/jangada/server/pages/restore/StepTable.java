@@ -6,7 +6,7 @@ import static dev.jangada.server.html.Html.*;
 import dev.jangada.kube.cluster.restore.Action;
 import dev.jangada.kube.cluster.restore.RestoreSteps;
 import dev.jangada.kube.cluster.restore.RestoreSteps.Step;
-import dev.jangada.operations.restore.ApplyMessage;
+import dev.jangada.operations.restore.RestoreHeadings;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.html.Html;
@@ -38,7 +38,7 @@ final class StepTable {
         boolean isNext = isSaved;
         for (Step step : steps) {
             rows.add(row(
-                    format.beginning(step.wave().map(ApplyMessage::of).orElse(RestorePageMessage.DELETE_STEP)),
+                    format.beginning(step.wave().map(RestoreHeadings::of).orElse(RestorePageMessage.DELETE_STEP)),
                     state(step, isRunning, isNext),
                     step.done() == step.all()
                             ? format.number(step.all())
