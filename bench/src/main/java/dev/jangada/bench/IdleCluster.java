@@ -27,7 +27,7 @@ final class IdleCluster implements AutoCloseable {
     /** Longer than the etcd lease under which an API server says that it is there. */
     private static final int QUIET_SECONDS = 20;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final ControlPlane cluster;
 
@@ -75,7 +75,7 @@ final class IdleCluster implements AutoCloseable {
     void stopAllButEtcd() {
         cluster.controllerManager().ifPresent(ControllerManager::kill);
         cluster.apiServer().kill();
-        Instant giveUp = Instant.now().plus(PATIENCE);
+        Instant giveUp = Instant.now().plus(TIMEOUT);
         long before = -1;
         for (long now = cluster.etcd().revision();
                 now != before;

@@ -40,7 +40,7 @@ final class RecorderBench {
 
     private static final int WRITERS = 32;
     private static final int KEY_COUNT = 5_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private RecorderBench() {}
 
@@ -144,7 +144,7 @@ final class RecorderBench {
 
     private static void await(Process recorder, Path log, BooleanSupplier condition) {
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> !recorder.isAlive() || condition.getAsBoolean(),
                 () -> new IllegalStateException("the recorder is late; see " + log));
         if (!recorder.isAlive()) {

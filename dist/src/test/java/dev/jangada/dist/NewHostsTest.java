@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(2400)
 class NewHostsTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String SERVICE_ADDRESS = "10.233.0.1";
     private static final String OWN_SETTINGS = """
             networking: {serviceSubnet: 10.233.0.0/18, podSubnet: 10.233.64.0/18, dnsDomain: shop.internal}
@@ -257,7 +257,7 @@ class NewHostsTest {
     private static String exec(SystemdHost host, String pod, String command) {
         Supplier<CommandResult> run = () -> host.run("sh", "-c", KUBECTL + "exec -n shop " + pod + " -- " + command);
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> run.get().exit() == 0,
                 () -> new LabException(run.get().stderr()));
         return run.get().orFail();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class PackagesTest {
 
     private static final String PASSPHRASE = "a senha do farol";
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private HostCluster cluster;
     private SystemdHost host;
@@ -178,7 +178,7 @@ final class PackagesTest {
         String log = "kubectl logs -n jangada job/" + name + " 2>&1; kubectl get events -n jangada";
         String status = "/apis/batch/v1/namespaces/jangada/jobs/" + name;
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> !cluster.api().get(status).at("/status/conditions").isEmpty(),
                 () -> new LabException(host.run("sh", "-c", log).stdout()));
         String printed = host.run("sh", "-c", log).stdout();

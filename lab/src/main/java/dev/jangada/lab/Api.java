@@ -15,7 +15,7 @@ import javax.net.ssl.SSLContext;
 /** A small JSON client of the Kubernetes API, for tests to put things into a cluster and look at them. */
 public final class Api implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String JSON = "application/json";
 
     private final String server;
@@ -141,7 +141,7 @@ public final class Api implements AutoCloseable {
             HttpResponse.BodyHandler<T> handler)
             throws IOException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(server + path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .header("Content-Type", type)
                 .method(
                         method,

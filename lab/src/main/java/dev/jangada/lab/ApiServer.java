@@ -8,7 +8,7 @@ import java.util.List;
 /** One kube-apiserver on loopback. */
 public final class ApiServer {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int ATTEMPTS = 5;
 
     private final Path folder;
@@ -62,7 +62,7 @@ public final class ApiServer {
     private Part launch() {
         var command = new ArrayList<String>();
         if (!version.isBefore(27)) {
-            // Else a stop waits for watches that do not end by themselves, for longer than anybody has patience.
+            // Else a stop waits for watches that do not end by themselves, for minutes.
             command.add("--shutdown-watch-termination-grace-period=1s");
         }
         if (version.isBefore(20)) {
@@ -121,7 +121,7 @@ public final class ApiServer {
     private void awaitReadyOrEnded() {
         try (Api api = credentials.api(url())) {
             Wait.until(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> !part.alive() || api.answers("/readyz"),
                     () -> part.failure("is not ready in two minutes"));
         }

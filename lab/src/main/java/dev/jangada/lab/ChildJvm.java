@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 public final class ChildJvm implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int TAIL = 4_000;
 
     private final Path folder;
@@ -29,7 +29,7 @@ public final class ChildJvm implements AutoCloseable {
     private ChildJvm(Path folder, Part part) {
         this.folder = folder;
         this.part = part;
-        Wait.until(PATIENCE, () -> read("pid").endsWith("\n"), () -> part.failure("does not start"));
+        Wait.until(TIMEOUT, () -> read("pid").endsWith("\n"), () -> part.failure("does not start"));
         this.pid = Long.parseLong(read("pid").strip());
     }
 
@@ -65,8 +65,8 @@ public final class ChildJvm implements AutoCloseable {
      *
      * @throws LabException with what it has written, if it ends before, or that takes longer
      */
-    public String awaitLine(Predicate<String> test, Duration patience) {
-        await(() -> line(test).isPresent(), patience);
+    public String awaitLine(Predicate<String> test, Duration timeout) {
+        await(() -> line(test).isPresent(), timeout);
         return line(test).orElseThrow();
     }
 
@@ -83,9 +83,9 @@ public final class ChildJvm implements AutoCloseable {
      *
      * @throws LabException with what it has written, if it ends before, or that takes longer
      */
-    public void await(BooleanSupplier condition, Duration patience) {
+    public void await(BooleanSupplier condition, Duration timeout) {
         Wait.until(
-                patience,
+                timeout,
                 () -> {
                     // In this order: what it does last must not be missed.
                     boolean ended = !alive();
@@ -97,7 +97,7 @@ public final class ChildJvm implements AutoCloseable {
                     }
                     return false;
                 },
-                () -> failure("does not bring about what is waited for in " + patience));
+                () -> failure("does not bring about what is waited for in " + timeout));
     }
 
     /** Kills it (SIGKILL) and waits until it is gone; does nothing if it has ended. */
@@ -120,10 +120,10 @@ public final class ChildJvm implements AutoCloseable {
      * @return its exit code, 137 if it was killed, and all that it wrote
      * @throws LabException with what it has written, if that takes longer
      */
-    public CommandResult awaitEnd(Duration patience) {
-        OptionalInt exit = part.exit((int) patience.toSeconds());
+    public CommandResult awaitEnd(Duration timeout) {
+        OptionalInt exit = part.exit((int) timeout.toSeconds());
         if (exit.isEmpty()) {
-            throw failure("does not end in " + patience);
+            throw failure("does not end in " + timeout);
         }
         return new CommandResult(exit.getAsInt(), out(), err());
     }

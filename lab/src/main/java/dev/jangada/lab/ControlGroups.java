@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class ControlGroups {
 
     private static final String RECORD = "control-groups";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private ControlGroups() {}
 
@@ -27,7 +27,7 @@ final class ControlGroups {
         }
         List<Path> groups = Files.readAllLines(record).stream().map(Path::of).toList();
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> groups.stream().allMatch(ControlGroups::gone),
                 () -> new LabException("still has processes: one of " + groups));
     }

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 public final class ControlPlane implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Path folder;
     private final Credentials credentials;
@@ -85,7 +85,7 @@ public final class ControlPlane implements AutoCloseable {
     /** The controllers work when they have given the default namespace its ServiceAccount. */
     private void awaitControllers(ControllerManager controllers) {
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> !controllers.alive() || api.answers("/api/v1/namespaces/default/serviceaccounts/default"),
                 () -> controllers.failure("makes no default ServiceAccount in a minute"));
         if (!controllers.alive()) {
@@ -176,7 +176,7 @@ public final class ControlPlane implements AutoCloseable {
             String path = "/apis/" + spec.path("group").asText() + "/"
                     + version.path("name").asText();
             Wait.until(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> !version.path("served").asBoolean()
                             || api.answers(path + "/" + plural)
                                     && api.answers(path)

@@ -13,7 +13,7 @@ import java.util.Optional;
 /** One etcd member on loopback, without TLS; it does not sync to disk, for speed. */
 public final class Etcd {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int ATTEMPTS = 5;
 
     private final Path folder;
@@ -103,8 +103,7 @@ public final class Etcd {
 
     private void awaitHealthy() {
         Part launched = part;
-        Wait.until(
-                PATIENCE, () -> !launched.alive() || healthy(), () -> launched.failure("is not healthy in a minute"));
+        Wait.until(TIMEOUT, () -> !launched.alive() || healthy(), () -> launched.failure("is not healthy in a minute"));
     }
 
     /** {@code http://127.0.0.1:PORT}, for clients. */

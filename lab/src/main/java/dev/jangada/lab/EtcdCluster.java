@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdCluster implements AutoCloseable {
 
     private static final int ATTEMPTS = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String ROOT = "root";
 
     private final Path folder;
@@ -145,7 +145,7 @@ public final class EtcdCluster implements AutoCloseable {
     public EtcdMember leader() {
         var found = new AtomicReference<@Nullable EtcdMember>();
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> {
                     found.set(members.stream()
                             .filter(EtcdCluster::leads)

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EtcdGateway implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final String endpoint;
     private final HttpClient http;
@@ -179,7 +179,7 @@ public final class EtcdGateway implements AutoCloseable {
      */
     public ObjectNode call(String path, ObjectNode request) {
         var builder = HttpRequest.newBuilder(URI.create(endpoint + path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(request)));
         String known = token;
         if (known != null) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A member of an {@link EtcdCluster}, which can be stopped, killed, paused and restarted. */
 public final class EtcdMember {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** Every version writes this when it has found its place in the cluster, and its port is its own. */
     private static final String READY = "serving client traffic";
@@ -87,7 +87,7 @@ public final class EtcdMember {
      */
     public void awaitReady() {
         Part launched = part();
-        Wait.until(PATIENCE, () -> !launched.alive() || serves(), () -> launched.failure("is not ready in a minute"));
+        Wait.until(TIMEOUT, () -> !launched.alive() || serves(), () -> launched.failure("is not ready in a minute"));
         if (!launched.alive()) {
             throw launched.failure("has ended");
         }
@@ -119,7 +119,7 @@ public final class EtcdMember {
     /** The member's process stands still, and its connections stay open, until {@link #resume}. */
     public void pause() {
         part().signal("STOP");
-        Wait.until(PATIENCE, this::standsStill, () -> new LabException(name + " does not stand still"));
+        Wait.until(TIMEOUT, this::standsStill, () -> new LabException(name + " does not stand still"));
     }
 
     /** Source: proc(5), field 3 of the file stat. */

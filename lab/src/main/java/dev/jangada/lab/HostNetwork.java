@@ -25,7 +25,7 @@ import java.util.function.BiConsumer;
 public final class HostNetwork {
 
     private static final String PART = "network";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int ATTEMPTS = 5;
     /** Kubernetes, Kubespray and other distributions use the private networks around these for pods and services. */
     private static final int FIRST = 160;
@@ -54,7 +54,7 @@ public final class HostNetwork {
             throw new UncheckedIOException(e);
         }
         this.part = Part.run(folder, PART, words, detached);
-        Wait.until(PATIENCE, () -> !part.alive() || connected(), () -> part.failure("is not up"));
+        Wait.until(TIMEOUT, () -> !part.alive() || connected(), () -> part.failure("is not up"));
     }
 
     /** Makes a network in a folder; a detached one outlives this JVM. */
@@ -122,7 +122,7 @@ public final class HostNetwork {
         Path name = folder.resolve(CABLE_FILE);
         if (Files.exists(name)) {
             Path card = Path.of("/sys/class/net", Files.readString(name));
-            Wait.until(PATIENCE, () -> !Files.exists(card), () -> new LabException(card + " does not go away"));
+            Wait.until(TIMEOUT, () -> !Files.exists(card), () -> new LabException(card + " does not go away"));
             InotifyLimit.ofMachine().putBack();
         }
     }

@@ -29,7 +29,7 @@ public final class S3Gateway implements AutoCloseable {
     /** The only region. */
     public static final String REGION = "us-east-1";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int ATTEMPTS = 5;
     private static final int HOST_NUMBER = 250;
     private static final String ACCESS_KEY = "lab-access";
@@ -169,7 +169,7 @@ public final class S3Gateway implements AutoCloseable {
         for (int attempt = 1; ; attempt++) {
             // Only this server's buckets are in its folder: another lab's may have been given the port just before.
             Wait.until(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> !part.alive() || answersWith("/", 200),
                     () -> part.failure("does not serve in a minute"));
             if (part.alive()) {
@@ -315,7 +315,7 @@ public final class S3Gateway implements AutoCloseable {
         part.kill();
         part = launch();
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> !part.alive() || answersWith("/", 200),
                 () -> part.failure("does not serve in a minute"));
         if (!part.alive()) {

@@ -18,7 +18,7 @@ import java.util.Objects;
  */
 public final class SshServer implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int ATTEMPTS = 5;
 
     private final Path folder;
@@ -90,7 +90,7 @@ public final class SshServer implements AutoCloseable {
     private void awaitReady() {
         for (int attempt = 1; ; attempt++) {
             Wait.until(
-                    PATIENCE, () -> !part.alive() || answers(port), () -> part.failure("does not listen in a minute"));
+                    TIMEOUT, () -> !part.alive() || answers(port), () -> part.failure("does not listen in a minute"));
             if (part.alive()) {
                 return;
             }

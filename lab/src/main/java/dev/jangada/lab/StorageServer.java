@@ -13,7 +13,7 @@ import java.util.function.BiFunction;
 /** A real server for repositories on loopback. It ends with this JVM. */
 public final class StorageServer implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int MAX_START_ATTEMPTS = 5;
     private static final String AZURE_ACCOUNT = "lab";
     private static final String AZURE_KEY = "bGFiLXNlY3JldC1vZi1henVyaXRl";
@@ -76,7 +76,7 @@ public final class StorageServer implements AutoCloseable {
             int port = Ports.free();
             Part part = Part.run(folder, name, command.apply(folder, port), false);
             Wait.until(
-                    PATIENCE, () -> !part.alive() || listens(port), () -> part.failure("does not listen in a minute"));
+                    TIMEOUT, () -> !part.alive() || listens(port), () -> part.failure("does not listen in a minute"));
             if (part.alive()) {
                 return new StorageServer(folder, port, part);
             }

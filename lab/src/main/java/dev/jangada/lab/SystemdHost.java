@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 public final class SystemdHost implements LabHost, AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     static final String PART = "systemd-host";
     /** A host that runs, whether or not all of its services do. Source: systemctl(1), is-system-running. */
     private static final Set<String> UP = Set.of("running", "degraded");
@@ -84,9 +84,9 @@ public final class SystemdHost implements LabHost, AutoCloseable {
 
     private void awaitUp() {
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> !part.alive() || findLeader() && isUp(),
-                () -> part.failure("is not up in " + PATIENCE.toSeconds() + " s; it is " + state()));
+                () -> part.failure("is not up in " + TIMEOUT.toSeconds() + " s; it is " + state()));
         if (!part.alive()) {
             throw part.failure("has ended");
         }
@@ -230,8 +230,8 @@ public final class SystemdHost implements LabHost, AutoCloseable {
     public void shutDown() {
         // The answer may be lost, as the host goes down while it is given.
         var _ = run("systemctl", "poweroff");
-        if (part.exit((int) PATIENCE.toSeconds()).isEmpty()) {
-            throw part.failure("does not shut down in " + PATIENCE.toSeconds() + " s");
+        if (part.exit((int) TIMEOUT.toSeconds()).isEmpty()) {
+            throw part.failure("does not shut down in " + TIMEOUT.toSeconds() + " s");
         }
         options.disconnect();
         leader = 0;
@@ -255,9 +255,9 @@ public final class SystemdHost implements LabHost, AutoCloseable {
         long before = leader;
         var _ = run("systemctl", "reboot");
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> ProcessHandle.of(before).isEmpty(),
-                () -> part.failure("does not go down in " + PATIENCE.toSeconds() + " s"));
+                () -> part.failure("does not go down in " + TIMEOUT.toSeconds() + " s"));
         awaitUp();
     }
 

@@ -19,11 +19,11 @@ public final class Wait {
     /**
      * Returns when the condition holds.
      *
-     * @param patience how long it may take
+     * @param timeout how long it may take
      * @param late what to throw when it took longer
      */
-    public static void until(Duration patience, BooleanSupplier condition, Supplier<? extends RuntimeException> late) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    public static void until(Duration timeout, BooleanSupplier condition, Supplier<? extends RuntimeException> late) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         long previousCheck = 0;
         while (true) {
             long start = System.nanoTime();

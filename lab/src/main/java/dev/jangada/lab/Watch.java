@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 /** A watch of the Kubernetes API as informers open it: the events as the server sends them, and its end. */
 public final class Watch implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final InputStream body;
     private final BlockingQueue<Optional<JsonNode>> events = new LinkedBlockingQueue<>();
@@ -47,7 +47,7 @@ public final class Watch implements AutoCloseable {
      */
     public Optional<JsonNode> next() {
         try {
-            Optional<JsonNode> event = events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            Optional<JsonNode> event = events.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (event == null) {
                 throw new LabException("nothing comes from a watch in a minute");
             }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 @Tag("tooling")
 class ChildJvmTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Test
     void aProgramThatEndsIsReadToItsEnd() {
@@ -19,7 +19,7 @@ class ChildJvmTest {
                 .withOptions("-Xmx20m", "-Dgreeting=olá mundo")
                 .withEnvironment("WHO", "it's me")
                 .start("3")) {
-            CommandResult result = child.awaitEnd(PATIENCE);
+            CommandResult result = child.awaitEnd(TIMEOUT);
             assertThat(result.exit()).isEqualTo(3);
             assertThat(result.stdout()).isEqualTo("olá mundo, it's me\n");
             assertThat(result.stderr()).contains("to stderr");
@@ -29,12 +29,12 @@ class ChildJvmTest {
     @Test
     void aKilledProgramIsGoneAndItsOutputIsNot() {
         try (ChildJvm child = JavaCommand.of(Program.class).start("forever")) {
-            assertThat(child.awaitLine(line -> line.startsWith("null"), PATIENCE))
+            assertThat(child.awaitLine(line -> line.startsWith("null"), TIMEOUT))
                     .isEqualTo("null, null");
             ProcessHandle program = ProcessHandle.of(child.pid()).orElseThrow();
             child.kill();
             assertThat(program.isAlive()).isFalse();
-            assertThat(child.awaitEnd(PATIENCE).exit()).isEqualTo(137);
+            assertThat(child.awaitEnd(TIMEOUT).exit()).isEqualTo(137);
             assertThat(child.out()).contains("null, null").doesNotContain("good bye");
         }
     }
@@ -42,9 +42,9 @@ class ChildJvmTest {
     @Test
     void aProgramCanBeInterruptedAsByControlC() {
         try (ChildJvm child = JavaCommand.of(Program.class).start("forever")) {
-            child.awaitLine(line -> true, PATIENCE);
+            child.awaitLine(line -> true, TIMEOUT);
             child.signal("INT");
-            CommandResult result = child.awaitEnd(PATIENCE);
+            CommandResult result = child.awaitEnd(TIMEOUT);
             assertThat(result.exit()).isEqualTo(130);
             assertThat(result.stdout()).endsWith("good bye\n");
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("lab")
 class KillTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @Test
     void partsAreGoneWhenTheirJvmIsKilled() throws IOException {
@@ -60,7 +60,7 @@ class KillTest {
         Process command = new ProcessBuilder("sh", "-c", "for i in $(seq 5000); do : >$i; done")
                 .directory(folder.toFile())
                 .start();
-        Wait.until(PATIENCE, () -> Files.exists(folder.resolve("1")), () -> new LabException("nothing is written"));
+        Wait.until(TIMEOUT, () -> Files.exists(folder.resolve("1")), () -> new LabException("nothing is written"));
 
         Run.close(folder);
 
@@ -70,7 +70,7 @@ class KillTest {
 
     private static void awaitEnd(List<ProcessHandle> parts) {
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> parts.stream().noneMatch(ProcessHandle::isAlive),
                 () -> new LabException("still alive: " + parts));
     }

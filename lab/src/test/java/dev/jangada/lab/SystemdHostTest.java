@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class SystemdHostTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path shown;
@@ -132,7 +132,7 @@ class SystemdHostTest {
             Run.sweep();
 
             Wait.until(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> processes.stream().noneMatch(ProcessHandle::isAlive),
                     () -> new LabException("still alive: " + processes));
             assertThat(groups).noneMatch(Files::exists);
@@ -142,7 +142,7 @@ class SystemdHostTest {
             }
             // The kernel takes these away a moment after the last process that used them.
             Wait.until(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> !Files.exists(cable) && disks(folder).isEmpty(),
                     () -> new LabException("still there: " + cable + " or " + disks(folder)));
         }

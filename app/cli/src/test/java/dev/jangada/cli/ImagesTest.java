@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init") // set before all tests
 final class ImagesTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(6);
+    private static final Duration TIMEOUT = Duration.ofMinutes(6);
     private static final String CTR = "ctr --namespace=k8s.io ";
     private static final String KUBECTL = "kubectl --kubeconfig=/etc/kubernetes/admin.conf ";
     private static final String IMAGE_IDS =
@@ -233,7 +233,7 @@ final class ImagesTest {
         lab.apply("stuck", deployment("stuck", "nowhere", "hub.test/stuck:1", "IfNotPresent"));
         var _ = node.shell("pkill -STOP -f 'serve /etc/[h]ub.test'");
         try (ChildJvm backup = user.start("jangada backup create")) {
-            backup.await(() -> !node.shell(downloads).strip().equals("0"), PATIENCE);
+            backup.await(() -> !node.shell(downloads).strip().equals("0"), TIMEOUT);
         } finally {
             Wait.until(
                     Duration.ofSeconds(20),
@@ -381,7 +381,7 @@ final class ImagesTest {
 
     private void awaitShop() {
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> lab.tryKubectl(
                                         "",
                                         "wait",

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledRecoveryTest {
 
     private static final String KEY = "/no-object-of-kubernetes/written-last";
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** The beginning of a value in etcd that counts as secret. */
     private static final String MARK = "Mark3d";
@@ -105,9 +105,9 @@ class KilledRecoveryTest {
         expectStatusOnAnotherWorkstation(cluster);
         anotherClusterRefusesIt();
         try (ChildJvm running = start(cluster, "resume")) {
-            running.await(() -> events().anyMatch("start-etcd begin"::equals), PATIENCE);
+            running.await(() -> events().anyMatch("start-etcd begin"::equals), TIMEOUT);
             running.signal("TERM");
-            assertThat(running.awaitEnd(PATIENCE).stderr())
+            assertThat(running.awaitEnd(TIMEOUT).stderr())
                     .contains("jangada: interrupted.", "node1, node2, node3")
                     .contains(
                             "jangada recover resume --inventory " + cluster.inventory(),
@@ -191,7 +191,7 @@ class KilledRecoveryTest {
 
     private void killAt(HostCluster cluster, String command, Set<String> events) {
         try (ChildJvm running = start(cluster, command)) {
-            running.await(() -> events().anyMatch(events::contains), PATIENCE);
+            running.await(() -> events().anyMatch(events::contains), TIMEOUT);
             running.kill();
             assertThat(running.out() + running.err()).doesNotContain(MARK);
         }
@@ -200,10 +200,10 @@ class KilledRecoveryTest {
     /** Kills it as soon as its journal has an event that was not there before; false if it ended well. */
     private boolean killAtNew(HostCluster cluster, String command, Set<String> seen) {
         try (ChildJvm running = start(cluster, command)) {
-            running.await(() -> !running.alive() || next(seen).isPresent(), PATIENCE);
+            running.await(() -> !running.alive() || next(seen).isPresent(), TIMEOUT);
             Optional<String> next = next(seen);
             if (next.isEmpty()) {
-                CommandResult ended = running.awaitEnd(PATIENCE);
+                CommandResult ended = running.awaitEnd(TIMEOUT);
                 assertThat(ended.exit()).as(ended.stderr()).isZero();
                 return false;
             }
@@ -246,7 +246,7 @@ class KilledRecoveryTest {
 
     private void finish(HostCluster cluster) {
         try (ChildJvm last = start(cluster, "resume")) {
-            CommandResult ended = last.awaitEnd(PATIENCE);
+            CommandResult ended = last.awaitEnd(TIMEOUT);
             assertThat(ended.exit()).as(ended.stderr()).isZero();
             assertThat(ended.stdout() + ended.stderr()).doesNotContain(MARK);
             assertThat(ended.stdout())

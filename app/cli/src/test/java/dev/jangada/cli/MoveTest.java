@@ -51,7 +51,7 @@ final class MoveTest {
     private static final String TO_NEW = " --to new --map storage-class:local-path=fast";
     private static final String CHECKSUM = "find . -type f | sort | xargs md5sum | md5sum";
     private static final Pattern STEP = Pattern.compile("(?m)^(Backing up|Copying|Writing|Stopping|Starting) ");
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Random random = new Random(Long.getLong("jangada.seed", 1));
     private Path folder;
@@ -263,9 +263,9 @@ final class MoveTest {
         user.must(move + TO_NEW);
 
         try (ChildJvm process = user.start(move + " --switch")) {
-            process.await(() -> steps(process) >= 4, PATIENCE);
+            process.await(() -> steps(process) >= 4, TIMEOUT);
             source.kubectl("scale", "--namespace=refused", "deployment/web", "--replicas=1");
-            CommandResult result = process.awaitEnd(PATIENCE);
+            CommandResult result = process.awaitEnd(TIMEOUT);
             assertThat(result.exit()).isEqualTo(ExitCode.FAILED.code());
             assertThat(result.stderr())
                     .contains("Deployment.apps refused/web must be stopped in old", "started again in old");
@@ -424,11 +424,11 @@ final class MoveTest {
     /** Kills a command at a random time in the first seconds of its step with some number, or as soon as the next one begins. */
     private void killAt(int step, String command) {
         try (ChildJvm process = user.start(command)) {
-            process.await(() -> steps(process) >= step, PATIENCE);
+            process.await(() -> steps(process) >= step, TIMEOUT);
             Instant end = Instant.now().plusMillis(random.nextInt(command.endsWith("--back") ? 500 : 6_000));
             process.await(
                     () -> steps(process) > step || Instant.now().isAfter(end) || (step == 6 && runs(target, "killed")),
-                    PATIENCE);
+                    TIMEOUT);
             process.kill();
             System.out.println(process.err() + "\n# killed\n");
         }

@@ -26,7 +26,7 @@ import java.util.function.IntPredicate;
  */
 record ServedObjects(Api api) {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Every object of every kind as the API server answers it, but for Leases, which API servers renew all the time. */
     Map<String, JsonNode> all() {
@@ -107,6 +107,6 @@ record ServedObjects(Api api) {
 
     /** Waits for something that the control plane does in its own time. */
     static void eventually(String what, BooleanSupplier condition) {
-        Wait.until(PATIENCE, condition, () -> new LabException("not in " + PATIENCE + ": " + what));
+        Wait.until(TIMEOUT, condition, () -> new LabException("not in " + TIMEOUT + ": " + what));
     }
 }

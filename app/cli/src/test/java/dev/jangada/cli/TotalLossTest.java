@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TotalLossTest {
 
     private static final String BUCKET = "backups";
-    private static final Duration PATIENCE = Duration.ofMinutes(15);
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
     private static final String CHECKSUMS = "cd /data && sha256sum * | sha256sum";
 
     /** Enough data that the recovery can be killed while it writes. The Pod records what it finds when it starts. */
@@ -145,14 +145,14 @@ class TotalLossTest {
         Files.writeString(
                 settings, Files.readString(settings).replaceFirst("(?m)^repository:\\n", "$0  protectFor: 30d\n"));
         try (ChildJvm recorder = station.start("jangada backup record")) {
-            recorder.await(() -> (recorder.out() + recorder.err()).contains("Recording"), PATIENCE);
+            recorder.await(() -> (recorder.out() + recorder.err()).contains("Recording"), TIMEOUT);
             station.must("jangada schedule run");
             lab.kubectl("create", "configmap", "after-the-backup", "-n", "shop");
             recorder.await(
                     () -> station.run("jangada get configmap after-the-backup -n shop --from backup:@now")
                                     .exit()
                             == 0,
-                    PATIENCE);
+                    TIMEOUT);
             station.must("jangada backup copy");
             assertThat(station.run("jangada status --timeout 120s").stdout()).contains("protected until");
         }
@@ -169,7 +169,7 @@ class TotalLossTest {
         SystemdHost worker = lab.cluster().host("node2");
         String count = "find " + VolumeLab.LOCAL_PATH + " -path '*uploads*' -type f | wc -l";
         try (recovery) {
-            recovery.await(() -> !worker.shell(count).strip().equals("0"), PATIENCE);
+            recovery.await(() -> !worker.shell(count).strip().equals("0"), TIMEOUT);
             recovery.kill();
             System.out.println(recovery.out() + recovery.err() + "# killed");
         }
@@ -187,7 +187,7 @@ class TotalLossTest {
         String[] atStart = {"exec", "web", "--", "grep", ".", "/tmp/at-start"};
         for (String[] command : List.of(rows, atStart)) {
             Wait.until(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> kubectl(kubeconfig, command).exit() == 0,
                     () -> new LabException(
                             kubectl(kubeconfig, "describe", "pods").stdout()));

@@ -26,7 +26,7 @@ public final class WorkloadFixtures {
     public static final String DRIVER = "disk.example.com";
     public static final int CLAIMS = 8;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String CORE = "/api/v1/namespaces/" + NAMESPACE;
     private static final String BATCH = "/apis/batch/v1/namespaces/" + NAMESPACE;
     private static final String POD_SPEC =
@@ -129,6 +129,6 @@ public final class WorkloadFixtures {
     }
 
     private static void until(BooleanSupplier condition, String what) {
-        Wait.until(PATIENCE, condition, () -> new LabException("not in " + PATIENCE + ": " + what));
+        Wait.until(TIMEOUT, condition, () -> new LabException("not in " + TIMEOUT + ": " + what));
     }
 }

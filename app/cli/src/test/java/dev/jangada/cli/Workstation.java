@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** An empty home directory with an SSH key and the keys of its hosts. Commands run in a process of their own, and are printed with their output. */
 final class Workstation {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(15);
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
     private final Path home;
     private JavaCommand jangada;
@@ -81,7 +81,7 @@ final class Workstation {
     CommandResult run(String line) {
         long start = System.nanoTime();
         try (ChildJvm process = start(line)) {
-            CommandResult result = process.awaitEnd(PATIENCE);
+            CommandResult result = process.awaitEnd(TIMEOUT);
             System.out.printf(
                     "%s%s# exit %d, %d s%n%n",
                     result.stdout(),

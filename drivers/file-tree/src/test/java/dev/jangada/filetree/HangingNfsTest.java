@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init") // start() sets the field
 final class HangingNfsTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String MEMBER = "0123456789abcdef";
     private static final String GROUP = "/sys/fs/cgroup/" + MEMBER;
     private static final String STOP_SERVER = "ip link set lo down";
@@ -62,7 +62,7 @@ final class HangingNfsTest {
 
     private void await(String condition) {
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> lab.host.run(Command.of("sh", "-c", condition)).exit() == 0,
                 () -> new LabException("not in time: " + condition));
     }
@@ -107,7 +107,7 @@ final class HangingNfsTest {
                         .formatted(GROUP, START_SERVER));
         var whileFrozen = new ArrayList<String>();
 
-        try (Pause pause = pause(PATIENCE)) {
+        try (Pause pause = pause(TIMEOUT)) {
             var _ = pause.run(
                     List.of(),
                     Optional.of(() -> whileFrozen.add(lab.sh(GROUP, "grep frozen cgroup.events"))),

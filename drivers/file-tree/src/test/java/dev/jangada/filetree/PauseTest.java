@@ -59,7 +59,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("NullAway.Init") // start() sets the fields
 final class PauseTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** Long enough for a busy machine. A test that waits for it to pass uses {@link #SHORT_BUDGET}. */
     private static final Duration BUDGET = Duration.ofMinutes(2);
@@ -91,7 +91,7 @@ final class PauseTest {
     void endTheWriter() {
         node.shell("cat $(find %s -name cgroup.procs) | xargs -r kill -9 || :".formatted(group));
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> node.run("sh", "-c", "find " + group + " -depth -type d -exec rmdir {} +")
                                 .exit()
                         == 0,
@@ -141,7 +141,7 @@ final class PauseTest {
     private void awaitWriting(String directory) {
         Supplier<String> counter = () -> node.read(directory + "/10.n");
         String before = counter.get();
-        Wait.until(PATIENCE, () -> !counter.get().equals(before), () -> new LabException("the writer stays frozen"));
+        Wait.until(TIMEOUT, () -> !counter.get().equals(before), () -> new LabException("the writer stays frozen"));
     }
 
     private String frozenGroups() {
@@ -185,7 +185,7 @@ final class PauseTest {
 
     private void awaitNothingStaged() {
         Wait.until(
-                PATIENCE, () -> stagedFiles().isBlank(), () -> new LabException("staged data stays: " + stagedFiles()));
+                TIMEOUT, () -> stagedFiles().isBlank(), () -> new LabException("staged data stays: " + stagedFiles()));
     }
 
     private static String text(Backup backup, String path) {

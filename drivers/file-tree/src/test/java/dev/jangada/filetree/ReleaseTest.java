@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init") // start() and mount() set the fields
 final class ReleaseTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Transfer IMPATIENT = TreeLab.SETTLED.withHeartbeatTimeout(Duration.ofSeconds(12));
 
     private TreeLab lab;
@@ -72,7 +72,7 @@ final class ReleaseTest {
     }
 
     private void awaitRelease() {
-        Wait.until(PATIENCE, this::unmounts, () -> new LabException("the volume stays busy"));
+        Wait.until(TIMEOUT, this::unmounts, () -> new LabException("the volume stays busy"));
         assertThat(isMountedAnywhere()).isFalse();
     }
 
@@ -108,7 +108,7 @@ final class ReleaseTest {
                 RemoteDirectory.open(new FakeEventfulHost(lab.host).silent().at(volume), IMPATIENT);
 
         assertThatThrownBy(() -> target.extract(_ -> {
-                    Wait.until(PATIENCE, () -> runs("tar --extract"), () -> new LabException("tar does not start"));
+                    Wait.until(TIMEOUT, () -> runs("tar --extract"), () -> new LabException("tar does not start"));
                     assertThat(unmounts()).isFalse();
                     awaitRelease();
                 }))
@@ -131,7 +131,7 @@ final class ReleaseTest {
 
         assertThatThrownBy(() -> read(new FakeEventfulHost(lab.host), patient, () -> {
                     lab.host.output("umount", "--lazy", volume);
-                    Wait.until(PATIENCE, () -> !isMountedAnywhere(), () -> new LabException("the read goes on"));
+                    Wait.until(TIMEOUT, () -> !isMountedAnywhere(), () -> new LabException("the read goes on"));
                 }))
                 .satisfies(hasProblem(TreeMessage.ENDED_BY_HOST));
     }

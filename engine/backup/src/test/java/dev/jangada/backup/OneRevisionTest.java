@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 final class OneRevisionTest extends OnShore {
 
     private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Test
     void underConstantWritesItEqualsTheSnapshotAtItsRevision() {
@@ -72,7 +72,7 @@ final class OneRevisionTest extends OnShore {
                 work -> Thread.ofPlatform().start(work));
         CreatedBackup created;
         try (LiveSource live = shore.live()) {
-            Wait.until(PATIENCE, () -> rounds.get() > 3, () -> new IllegalStateException("nothing is written"));
+            Wait.until(TIMEOUT, () -> rounds.get() > 3, () -> new IllegalStateException("nothing is written"));
             created = backups.create(shore.order(Optional.empty(), Optional.of(live)));
         } finally {
             stop.set(true);
@@ -106,7 +106,7 @@ final class OneRevisionTest extends OnShore {
             cluster.api().delete(DEFINITIONS + "/sails.boats.example");
             cluster.api().delete(DEFINITIONS + "/anchors.boats.example");
             Wait.until(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> !cluster.api().answers(DEFINITIONS + "/sails.boats.example")
                             && !cluster.api()
                                     .get("/apis/boats.example/v1")

@@ -23,7 +23,7 @@ import javax.net.ssl.SSLSocket;
  */
 final class Upstream {
 
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     private final InetSocketAddress address;
     private final SSLContext trustedProxy;
@@ -47,7 +47,7 @@ final class Upstream {
         var raw = new Socket();
         try {
             raw.setTcpNoDelay(true);
-            raw.connect(address, PATIENCE_MILLIS);
+            raw.connect(address, TIMEOUT_MILLIS);
             var secured = (SSLSocket) (speaksForUser ? trustedProxy : nobody)
                     .getSocketFactory()
                     .createSocket(raw, address.getHostString(), address.getPort(), true);

@@ -13,7 +13,7 @@ import java.util.List;
 /** What kubeadm does in a new cluster through its API. */
 final class ClusterSetup {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final String BINDINGS = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings";
 
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/";
@@ -57,14 +57,14 @@ final class ClusterSetup {
     }
 
     static void awaitReady(Api api) {
-        Wait.until(PATIENCE, () -> api.answers("/readyz"), () -> new LabException(api.server() + " is not ready"));
+        Wait.until(TIMEOUT, () -> api.answers("/readyz"), () -> new LabException(api.server() + " is not ready"));
     }
 
     /** Waits until all nodes are ready, and their kubelets have said so since that time: what the API has may be older. */
     static void awaitNodes(Api api, List<Node> nodes, Instant since) {
         for (Node node : nodes) {
             Wait.until(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> renewed(api, node, since) && ready(api, node),
                     () -> new LabException(node.name() + " does not become ready"));
         }

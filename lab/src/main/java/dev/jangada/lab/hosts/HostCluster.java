@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  */
 public final class HostCluster implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Path folder;
     private final Installation installation;
@@ -200,9 +200,9 @@ public final class HostCluster implements AutoCloseable {
     /** Waits until every member of etcd runs and knows the leader. */
     public void awaitEtcd() {
         members.forEach((name, member) -> Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> hasLeader(member),
-                () -> new LabException("etcd on " + name + " has no leader in " + PATIENCE.toSeconds() + " s:\n"
+                () -> new LabException("etcd on " + name + " has no leader in " + TIMEOUT.toSeconds() + " s:\n"
                         + host(name)
                                 .run("journalctl", "--unit=etcd", "--unit=kubelet", "--lines=20", "--no-pager")
                                 .stdout())));

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 /** A ValidatingWebhookConfiguration, and how to see that the API server goes by it: its caches lag behind a little. */
 final class Configuration {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String COLLECTION = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
     private static final String PROBE = "lab.jangada.dev/probe";
 
@@ -71,13 +71,13 @@ final class Configuration {
         byte[] body = Json.bytes(map);
         long before = probes.getAsLong();
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> {
                     var _ = api.send(
                             "POST", "/api/v1/namespaces/default/configmaps?dryRun=All", body, "application/json");
                     return probes.getAsLong() > before;
                 },
-                () -> new LabException("the server does not call the webhook " + name + " in " + PATIENCE));
+                () -> new LabException("the server does not call the webhook " + name + " in " + TIMEOUT));
     }
 
     static void remove(Api api, String name) {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** Creates the objects of a workload through the API, many at a time. */
 public final class WorkloadLoader {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration QUIET = Duration.ofSeconds(1);
     private static final String JSON = "application/json";
 
@@ -89,9 +89,9 @@ public final class WorkloadLoader {
     private void finishWhenStarted(ObjectNode job, ObjectNode status) {
         String path = resources.path(job);
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> api.get(path).at("/status/startTime").isTextual(),
-                () -> new LabException(path + " is not started in " + PATIENCE));
+                () -> new LabException(path + " is not started in " + TIMEOUT));
         JsonNode started = api.get(path).at("/status/startTime");
         status.set("startTime", started);
         status.set("completionTime", started);
@@ -105,9 +105,9 @@ public final class WorkloadLoader {
     private void awaitServiceAccounts() {
         if (controllers) {
             Wait.until(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> namesOf("ServiceAccount", "default").containsAll(namesOf("Namespace", null)),
-                    () -> new LabException("not every namespace has its default ServiceAccount in " + PATIENCE));
+                    () -> new LabException("not every namespace has its default ServiceAccount in " + TIMEOUT));
         }
     }
 
@@ -124,10 +124,10 @@ public final class WorkloadLoader {
 
     private void awaitDefinitions() {
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> resources.list("apiextensions.k8s.io/v1", "CustomResourceDefinition").stream()
                         .allMatch(this::served),
-                () -> new LabException("the custom kinds are not served in " + PATIENCE));
+                () -> new LabException("the custom kinds are not served in " + TIMEOUT));
     }
 
     private boolean served(JsonNode definition) {
@@ -150,14 +150,14 @@ public final class WorkloadLoader {
             return;
         }
         Wait.until(
-                PATIENCE.multipliedBy(5),
+                TIMEOUT.multipliedBy(5),
                 () -> all("v1", "PersistentVolumeClaim", this::boundOrWithoutVolume)
                         && all("apps/v1", "Deployment", WorkloadLoader::observed)
                         && all("apps/v1", "ReplicaSet", WorkloadLoader::filled),
                 () -> new LabException("the controllers are not done"));
         long[] last = {0, cluster.etcd().revision()};
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> {
                     if (System.nanoTime() - last[0] < QUIET.toNanos()) {
                         return false;

@@ -29,7 +29,7 @@ class FakeProvisionerTest {
     private static final String VOLUMES = "/api/v1/persistentvolumes";
     private static final String CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims";
     private static final String STALE = "11111111-2222-3333-4444-555555555555";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Test
     void aDeletedClaimTakesItsVolumeAlongIfThePolicySaysDelete(@SourceCluster ControlPlane cluster) {
@@ -156,6 +156,6 @@ class FakeProvisionerTest {
     }
 
     private static void until(BooleanSupplier condition, String what) {
-        Wait.until(PATIENCE, condition, () -> new LabException("not in " + PATIENCE + ": " + what));
+        Wait.until(TIMEOUT, condition, () -> new LabException("not in " + TIMEOUT + ": " + what));
     }
 }

@@ -27,7 +27,7 @@ class WebhookServerTest {
     private static final String OLD = "/apis/lab.example.com/v1/namespaces/default/rafts";
     private static final String NEW = "/apis/lab.example.com/v2/namespaces/default/rafts";
     private static final String JSON = "application/json";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static ControlPlane cluster;
     private static Api api;
@@ -79,9 +79,9 @@ class WebhookServerTest {
         try (WebhookServer webhooks = WebhookServer.start()) {
             api.post(DEFINITIONS, definition(webhooks.conversion()));
             Wait.until(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> api.answers(OLD) && api.answers(NEW),
-                    () -> new LabException("the kind is not served in " + PATIENCE));
+                    () -> new LabException("the kind is not served in " + TIMEOUT));
             ObjectNode raft =
                     Json.object().put("apiVersion", "lab.example.com/v1").put("kind", "Raft");
             raft.putObject("metadata").put("name", "jangada");

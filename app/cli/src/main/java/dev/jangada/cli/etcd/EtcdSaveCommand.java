@@ -196,7 +196,7 @@ final class EtcdSaveCommand implements Callable<Integer> {
         kubernetes.ifPresent(version -> facts.add(
                 EtcdCommandMessage.ETCD_KUBERNETES,
                 terminal.text(
-                        switch (version.witness()) {
+                        switch (version.origin()) {
                             case API_SERVER -> EtcdCommandMessage.ETCD_KUBERNETES_API_SERVER;
                             case KUBEADM -> EtcdCommandMessage.ETCD_KUBERNETES_KUBEADM;
                             case KUBELETS -> EtcdCommandMessage.ETCD_KUBERNETES_KUBELETS;
@@ -260,7 +260,7 @@ final class EtcdSaveCommand implements Callable<Integer> {
     /** The fields of the version, in the record and in JSON output. */
     private static void put(ObjectNode json, KubernetesVersion version) {
         json.put("kubernetesVersion", version.version())
-                .put("kubernetesVersionFrom", version.witness().word());
+                .put("kubernetesVersionFrom", version.origin().word());
     }
 
     /** The options for the connection to a running etcd, with the names that etcdctl gives them. */

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 final class ContinuousBackupTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir
     private Path folder;
@@ -52,7 +52,7 @@ final class ContinuousBackupTest {
                     .withEnvironment("XDG_STATE_HOME", folder.toString())
                     .withEnvironment("XDG_CACHE_HOME", folder.toString())
                     .start("backup", "record", "--password-file", "passphrase")) {
-                var _ = recorder.awaitLine(line -> line.startsWith("Created backup"), PATIENCE);
+                var _ = recorder.awaitLine(line -> line.startsWith("Created backup"), TIMEOUT);
                 assertThat(jangada("backup", "record", "--config", settings).code())
                         .as("a second recorder")
                         .isEqualTo(5);
@@ -61,7 +61,7 @@ final class ContinuousBackupTest {
                 var _ = cluster.kubectl("create", "configmap", "cart", "-n", "shop", "--from-literal=items=3")
                         .orFail();
                 var _ = cluster.kubectl("delete", "namespace", "shop").orFail();
-                recorder.await(() -> command(webhook).isPresent(), PATIENCE);
+                recorder.await(() -> command(webhook).isPresent(), TIMEOUT);
 
                 List<String> words = List.of(command(webhook).orElseThrow().split(" ", -1));
                 assertThat(words).startsWith("jangada", "restore");
@@ -82,12 +82,12 @@ final class ContinuousBackupTest {
                         .isEqualTo("3");
 
                 long revision = cluster.etcd().revision();
-                recorder.await(() -> recorder(settings).path("revision").asLong() >= revision, PATIENCE);
+                recorder.await(() -> recorder(settings).path("revision").asLong() >= revision, TIMEOUT);
                 assertThat(recorder(settings).path("restorable").asBoolean()).isTrue();
                 assertThat(jangada("status", "--config", settings).out()).contains("changes stored up to", "no gaps");
                 cluster.etcd().stop();
                 recorder.signal("TERM");
-                CommandResult ended = recorder.awaitEnd(PATIENCE);
+                CommandResult ended = recorder.awaitEnd(TIMEOUT);
                 assertThat(ended.exit()).as(ended.stderr()).isZero();
                 assertThat(ended.stdout() + ended.stderr()).doesNotContain(FakeReceiver.SECRET);
             }

@@ -41,7 +41,7 @@ final class CreateOnFullDiskTest {
 
     private static final int MEGABYTE = 1 << 20;
     private static final int TRIES = 48;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String[] CREATE = {"backup", "create", "--no-api", "--tag", tags()};
     private static final Pattern NO_ROOM =
             Pattern.compile("jangada: There is no free space left for ([^;]+);" + " [^\\n]+\\n");
@@ -65,7 +65,7 @@ final class CreateOnFullDiskTest {
             // Nobody writes any more, so that each backup needs the same room as the one before.
             still.apiServer().stop();
             Wait.until(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> still.etcd().count("/registry/masterleases/") == 0,
                     () -> new LabException("etcd does not come to rest"));
             BackupFixture fixture = BackupFixture.onDirectory(folder, still);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 final class CreatesTogetherTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir
     private Path folder;
@@ -61,7 +61,7 @@ final class CreatesTogetherTest {
             String said = new String(restic.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(restic.waitFor()).as(said).isZero();
             for (ChildJvm each : new ChildJvm[] {one, two}) {
-                CommandResult ended = each.awaitEnd(PATIENCE);
+                CommandResult ended = each.awaitEnd(TIMEOUT);
                 assertThat(ended.exit()).as(ended.stderr()).isZero();
             }
         }
@@ -83,7 +83,7 @@ final class CreatesTogetherTest {
         Process working = fixture.restic().start("backup", "--stdin", "--stdin-filename", "x");
         try {
             Wait.until(
-                    PATIENCE,
+                    TIMEOUT,
                     () -> fixture.must("repository", "info").contains("(PID " + working.pid() + ")"),
                     () -> new IllegalStateException("restic takes no lock"));
             CliResult prune = fixture.run("backup", "prune", "--yes");
@@ -119,7 +119,7 @@ final class CreatesTogetherTest {
                     fixture.start("backup", "create", "--no-etcd", "--kubeconfig=" + proxy.kubeconfig())) {
                 CliResult prune;
                 try {
-                    create.await(held::get, PATIENCE);
+                    create.await(held::get, TIMEOUT);
                     prune = fixture.run("backup", "prune", "--yes");
                 } finally {
                     released.complete(Fault.NONE);
@@ -128,7 +128,7 @@ final class CreatesTogetherTest {
                 assertThat(prune.err())
                         .contains("in use by", "PID " + create.pid())
                         .hasLineCount(1);
-                CommandResult ended = create.awaitEnd(PATIENCE);
+                CommandResult ended = create.awaitEnd(TIMEOUT);
                 assertThat(ended.exit()).as(ended.stderr()).isZero();
             }
         }

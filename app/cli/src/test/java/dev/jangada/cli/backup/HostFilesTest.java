@@ -77,7 +77,7 @@ final class HostFilesTest {
             "cd \"$1\" && find etc/kubernetes etc/ssl/etcd srv -printf '%p %y %m %U %G %T@ %l\\n'"
                     + " | grep -v hostile | sort";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static ControlPlane cluster;
     private static HostCluster hosts;
@@ -151,8 +151,8 @@ final class HostFilesTest {
                         lookBelow(folder, leaks);
                         return create.out().contains("cais");
                     },
-                    PATIENCE);
-            created = create.awaitEnd(PATIENCE);
+                    TIMEOUT);
+            created = create.awaitEnd(TIMEOUT);
         }
         lookBelow(folder, leaks);
         assertThat(created.exit()).as(created.stderr()).isZero();

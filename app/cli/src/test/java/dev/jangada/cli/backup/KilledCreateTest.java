@@ -42,7 +42,7 @@ final class KilledCreateTest {
     /** Bytes that a backup may have beside etcd's snapshot: objects, what is said of them, directories. */
     private static final long BESIDE = 4L * MEGABYTE;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static ControlPlane cluster;
 
@@ -99,7 +99,7 @@ final class KilledCreateTest {
                         () -> more == Integer.MAX_VALUE
                                 ? files(place.resolve("index")) > indexes
                                 : files(place) - files >= more || child.out().contains("newBytes"),
-                        PATIENCE);
+                        TIMEOUT);
                 child.kill();
             }
             boolean indexed = files(place.resolve("index")) > indexes;

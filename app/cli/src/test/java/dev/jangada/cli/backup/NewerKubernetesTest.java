@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Standalone
 final class NewerKubernetesTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @Test
     void whatCannotBeDecodedFromEtcdIsReadFromTheApiServerEveryNight(@TempDir Path folder) throws IOException {
@@ -55,7 +55,7 @@ final class NewerKubernetesTest {
                     "default",
                     "-o",
                     "yaml")) {
-                assertThat(get.awaitEnd(PATIENCE).stdout())
+                assertThat(get.awaitEnd(TIMEOUT).stdout())
                         .contains("name: fruit")
                         .doesNotContain("caju", "value: 4711");
             }
@@ -63,7 +63,7 @@ final class NewerKubernetesTest {
             // The second backup takes unchanged objects from the first.
             for (int night = 0; night < 2; night++) {
                 try (ChildJvm create = fixture.start(older, "backup", "create")) {
-                    CommandResult result = create.awaitEnd(PATIENCE);
+                    CommandResult result = create.awaitEnd(TIMEOUT);
                     assertThat(result.exit())
                             .as(result.stdout() + result.stderr())
                             .isZero();

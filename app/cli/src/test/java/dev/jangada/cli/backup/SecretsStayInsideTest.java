@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SecretsStayInsideTest {
 
     private static final String VALUE = "tesouro-enterrado-4711";
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static ControlPlane cluster;
 
@@ -66,7 +66,7 @@ final class SecretsStayInsideTest {
                         files(folder, seen);
                         return create.out().contains("cais");
                     },
-                    PATIENCE);
+                    TIMEOUT);
             var _ = ended(create, seen);
         }
         try (ChildJvm verify = fixture.start("backup", "verify", "-v")) {
@@ -90,7 +90,7 @@ final class SecretsStayInsideTest {
                         files(folder, seen);
                         return restore.out().contains("tesouro");
                     },
-                    PATIENCE);
+                    TIMEOUT);
             var _ = ended(restore, seen);
         }
         assertThat(cluster.api()
@@ -118,7 +118,7 @@ final class SecretsStayInsideTest {
 
     /** Waits for the end, which must be a good one; gives what it printed. */
     private static String ended(ChildJvm child, Map<String, byte[]> seen) {
-        CommandResult ended = child.awaitEnd(PATIENCE);
+        CommandResult ended = child.awaitEnd(TIMEOUT);
         assertThat(ended.exit()).as(ended.stderr()).isZero();
         seen.put("out " + child.pid(), ended.stdout().getBytes(StandardCharsets.UTF_8));
         seen.put("err " + child.pid(), ended.stderr().getBytes(StandardCharsets.UTF_8));

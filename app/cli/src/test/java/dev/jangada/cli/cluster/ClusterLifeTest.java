@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ClusterLifeTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String KUBELET = "/etc/kubernetes/kubelet.conf";
 
     /** In a variable, in the output of a task (a token and a key), as the password for sudo, and in an encrypted variable. */
@@ -306,7 +306,7 @@ final class ClusterLifeTest {
         }
         try (ChildJvm running = command.start(words("install --yes"));
                 var pages = new RunningPages(kubespray.environment(), "--config", settings.toString())) {
-            running.await(() -> running.err().contains("Install the control plane"), PATIENCE);
+            running.await(() -> running.err().contains("Install the control plane"), TIMEOUT);
             String run = "/hosts/runs/"
                     + Json.mapper()
                             .readTree(cluster("runs -o json").out())
@@ -323,10 +323,10 @@ final class ClusterLifeTest {
             // The terminal was closed.
             running.signal("HUP");
             running.signal("INT");
-            running.await(() -> running.err().contains("Press Ctrl-C again"), PATIENCE);
+            running.await(() -> running.err().contains("Press Ctrl-C again"), TIMEOUT);
             assertThat(running.alive()).isTrue();
             running.signal("INT");
-            CommandResult ended = running.awaitEnd(PATIENCE);
+            CommandResult ended = running.awaitEnd(TIMEOUT);
             assertThat(ended.exit()).as(ended.stderr()).isEqualTo(130);
             assertThat(ended.stdout()).contains("install of lab: interrupted", "only partly changed");
             pages.await(

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @Tag("installation")
 class LiveViewTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int HOSTS = 100;
     private static final int COLUMNS = 80;
     private static final int LINES = 24;
@@ -61,7 +61,7 @@ class LiveViewTest {
 
     private void awaitText(String text) {
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> err.toString().contains(text),
                 () -> new LabException("not shown: " + text + "\n" + err));
     }

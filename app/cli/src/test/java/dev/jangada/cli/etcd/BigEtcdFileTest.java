@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("etcd")
 class BigEtcdFileTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int NAMESPACES = 100;
 
     /** With key and overhead a little more than 1 KiB a record, the least that the bound is stated for. */
@@ -67,7 +67,7 @@ class BigEtcdFileTest {
         try (ChildJvm child = JavaCommand.of(Main.class)
                 .withOptions(heap, "--enable-native-access=ALL-UNNAMED")
                 .start(all)) {
-            return child.awaitEnd(PATIENCE).orFail();
+            return child.awaitEnd(TIMEOUT).orFail();
         }
     }
 

@@ -28,7 +28,7 @@ class KubernetesVersionTest {
     private Path folder;
 
     @Test
-    void theMostTrustworthyWitnessIsBelieved() throws IOException {
+    void theMostReliableOriginIsUsed() throws IOException {
         try (EtcdCluster etcd = EtcdCluster.start(options -> options.members(1))) {
             etcd.gateway().put("/app/one", new byte[] {1});
             JsonNode nothing = saved(etcd, "nothing.db");

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class HostsRestoreTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final String STOP_KUBERNETES =
             "systemctl stop kubelet; crictl pods -q | xargs -r crictl rmp -f; systemctl stop etcd";
@@ -158,20 +158,20 @@ final class HostsRestoreTest {
         shell("chmod 755 /usr/local/bin/sha256sum; touch /run/hold");
         String[] command = restore("--yes");
         try (ChildJvm running = backup.start(command)) {
-            running.await(() -> unfinished(), PATIENCE);
+            running.await(() -> unfinished(), TIMEOUT);
             running.kill();
         }
         shell("rm /run/hold");
-        Wait.until(PATIENCE, () -> !unfinished(), () -> new IllegalStateException("unfinished files are left"));
+        Wait.until(TIMEOUT, () -> !unfinished(), () -> new IllegalStateException("unfinished files are left"));
         assertThat(shell(LISTING)).isEqualTo(before);
 
         shell("touch /run/hold");
         try (ChildJvm running = backup.start(command)) {
-            running.await(() -> unfinished(), PATIENCE);
+            running.await(() -> unfinished(), TIMEOUT);
             node.cutPower();
             // Up again, it ends the connection that it does not know; else that takes 15 s.
             node.boot();
-            CommandResult ended = running.awaitEnd(PATIENCE);
+            CommandResult ended = running.awaitEnd(TIMEOUT);
             assertThat(ended.exit()).isEqualTo(1);
             assertThat(ended.stderr()).contains("Nothing was changed on host node1");
         }

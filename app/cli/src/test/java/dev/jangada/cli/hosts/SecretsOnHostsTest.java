@@ -49,7 +49,7 @@ final class SecretsOnHostsTest {
     /** The files of the host that have secrets from the beginning, and what a restore keeps of them. */
     private static final String PLANTED = "/etc/kubernetes/.*|/etc/etcd\\.env|/etc/\\.before-restore-[^/]*/.*";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir
     private static Path folder;
@@ -154,8 +154,8 @@ final class SecretsOnHostsTest {
                         lookBelow(backup.folder().resolve("tmp"), leaks);
                         return !running.alive();
                     },
-                    PATIENCE);
-            ended = running.awaitEnd(PATIENCE);
+                    TIMEOUT);
+            ended = running.awaitEnd(TIMEOUT);
         }
         lookBelow(backup.folder(), leaks);
         assertThat(run.exits()).as(ended.stderr()).contains(ended.exit());

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OperatorsTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String NAMESPACE = "operators";
     private static final String LABEL = "jangada.dev/test=operators";
 
@@ -103,7 +103,7 @@ class OperatorsTest {
         // Discovery lags behind.
         String kinds = String.join(",", definitions());
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> jangada(source.kubeconfig(), "get", kinds, "-A").code() == 0,
                 () -> new IllegalStateException("not served: " + kinds));
     }
@@ -124,7 +124,7 @@ class OperatorsTest {
     }
 
     private static void await(Api api, String path) {
-        Wait.until(PATIENCE, () -> api.answers(path), () -> new IllegalStateException("no answer to " + path));
+        Wait.until(TIMEOUT, () -> api.answers(path), () -> new IllegalStateException("no answer to " + path));
     }
 
     private List<String> definitions() {

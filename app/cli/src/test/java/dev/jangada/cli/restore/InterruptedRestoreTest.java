@@ -40,7 +40,7 @@ class InterruptedRestoreTest {
 
     private static final int OBJECTS = 300;
     private static final int IN_THE_MIDDLE = 100;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String HOW_TO_GO_ON =
             "jangada: interrupted; the progress is saved. To continue: jangada restore resume ";
 
@@ -142,9 +142,9 @@ class InterruptedRestoreTest {
                             "--yes",
                             "--lang=en",
                             "--kubeconfig=" + proxy.kubeconfig())) {
-                restore.await(() -> writes.get() > written, PATIENCE);
+                restore.await(() -> writes.get() > written, TIMEOUT);
                 restore.signal(signal);
-                return restore.awaitEnd(PATIENCE);
+                return restore.awaitEnd(TIMEOUT);
             }
         }
     }

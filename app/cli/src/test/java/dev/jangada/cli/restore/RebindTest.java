@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class RebindTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String VOLUMES = "/api/v1/persistentvolumes";
     private static final String CLAIMS = "/api/v1/namespaces/shop/persistentvolumeclaims";
 
@@ -199,7 +199,7 @@ class RebindTest {
     }
 
     private static void until(BooleanSupplier condition) {
-        Wait.until(PATIENCE, condition, () -> new LabException("not in " + PATIENCE));
+        Wait.until(TIMEOUT, condition, () -> new LabException("not in " + TIMEOUT));
     }
 
     /** A volume as a file of the old cluster has it. */

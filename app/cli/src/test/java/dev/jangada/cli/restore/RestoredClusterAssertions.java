@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 /** A cluster into which another one was restored, and what must be true of it; looked at through the API alone. */
 final class RestoredClusterAssertions {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
     private final ControlPlane source;
@@ -213,7 +213,7 @@ final class RestoredClusterAssertions {
 
     private static <T> void eventually(String what, T wanted, Supplier<T> actual) {
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> actual.get().equals(wanted),
                 () -> new LabException(what + ": " + actual.get() + "\nwanted: " + wanted));
     }

@@ -40,7 +40,7 @@ final class ScheduleOnHostTest {
     private static final String SERVICE = "jangada-cais.service";
     private static final String STAMP = "/var/lib/systemd/timers/stamp-" + TIMER;
     private static final String DROP_IN = "/etc/systemd/system/" + TIMER + ".d";
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private ControlPlane cluster;
     private InstalledHost installed;
@@ -182,7 +182,7 @@ final class ScheduleOnHostTest {
         assertThat(installed.systemctl("start", SERVICE).exit())
                 .as(installed.journal())
                 .isZero();
-        Wait.until(PATIENCE, () -> host.has("/run/held"), () -> new LabException(installed.journal()));
+        Wait.until(TIMEOUT, () -> host.has("/run/held"), () -> new LabException(installed.journal()));
         String first = installed.status().path("begunAt").asText();
         assertThat(installed.systemctl("start", SERVICE).exit())
                 .as(installed.journal())
@@ -192,7 +192,7 @@ final class ScheduleOnHostTest {
         assertThat(host.has(result)).isFalse();
         onHost(": >/run/volume-gate");
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> installed
                         .systemctl("list-units", "--no-legend", "jangada-*.scope")
                         .stdout()
@@ -266,12 +266,11 @@ final class ScheduleOnHostTest {
                 host.read(InstalledHost.SETTINGS).replace("retryUnreachable: 0min", "retryUnreachable: 4min"));
         assertThat(installed.systemctl("start", "--no-block", SERVICE).exit()).isZero();
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> installed.journal().contains("Retrying"),
                 () -> new LabException("does not wait: " + installed.journal()));
         onHost("rm /srv/nas && mv /srv/away /srv/nas");
-        Wait.until(
-                PATIENCE, installed::hasRun, () -> new LabException("does not see the disk: " + installed.journal()));
+        Wait.until(TIMEOUT, installed::hasRun, () -> new LabException("does not see the disk: " + installed.journal()));
         assertThat(installed.status().path("exitCode").asInt()).isZero();
         onHost("umount /mnt/nas; rm /etc/fstab && systemctl daemon-reload");
     }
@@ -309,7 +308,7 @@ final class ScheduleOnHostTest {
         host.boot();
 
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 installed::hasRun,
                 () -> new LabException("no run since the host is up again: " + installed.journal()));
         assertThat(installed.status().path("exitCode").asInt()).isZero();
@@ -350,7 +349,7 @@ final class ScheduleOnHostTest {
 
         openTheGate();
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> installed.property(SERVICE, "ActiveState").equals("inactive"),
                 () -> new LabException("still runs: " + installed.journal()));
         assertThat(installed.status().path("exitCode").asInt()).isZero();
@@ -463,7 +462,7 @@ final class ScheduleOnHostTest {
         var _ = host.run("mkfifo", InstalledHost.GATE).orFail();
         assertThat(installed.systemctl("start", "--no-block", SERVICE).exit()).isZero();
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> host.run("pgrep", "-x", "-f", "cat " + InstalledHost.GATE).exit() == 0,
                 () -> new LabException("does not ask for the passphrase: " + installed.journal()));
         return installed.property(SERVICE, "MainPID");

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** The web pages of {@code jangada serve}, in this process, and a person who is signed in. */
 public final class RunningPages implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern LINK = Pattern.compile("(http://[^/]+)/\\S+");
     private static final Pattern FORM_KEY = Pattern.compile("name=\"key\" value=\"([^\"]+)\"");
 
@@ -42,7 +42,7 @@ public final class RunningPages implements AutoCloseable {
     /** Looks at a page until a person can read all of this on it. */
     public void await(String path, String... texts) {
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> List.of(texts).stream().allMatch(read(path)::contains),
                 () -> new IllegalStateException(String.join(", ", texts) + " is not in " + read(path)));
     }
@@ -61,7 +61,7 @@ public final class RunningPages implements AutoCloseable {
      */
     public String submit(String page, String path, String fields) {
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> FORM_KEY.matcher(html(address + page)).find(),
                 () -> new IllegalStateException("no form in " + read(page)));
         String key = FORM_KEY.matcher(html(address + page))
@@ -88,7 +88,7 @@ public final class RunningPages implements AutoCloseable {
 
     private HttpResponse<String> send(HttpRequest.Builder request) {
         try {
-            return client.send(request.timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofString());
+            return client.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -25,7 +25,7 @@ import javax.net.ssl.TrustManagerFactory;
 /** {@code jangada serve} without a command, in this process, and a client that asks it once and shows what it answers. */
 final class RunningServe implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Pattern KUBECONFIG = Pattern.compile("export KUBECONFIG=(.+)\n");
 
     private final ServeProcess process;
@@ -80,7 +80,7 @@ final class RunningServe implements AutoCloseable {
             return client.send(
                     HttpRequest.newBuilder(URI.create(setting("server") + path))
                             .header("Authorization", "Bearer " + setting("token"))
-                            .timeout(PATIENCE)
+                            .timeout(TIMEOUT)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
         }

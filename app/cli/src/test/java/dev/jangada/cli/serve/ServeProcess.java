@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** {@code jangada serve} on a thread of the test, from when it has said where it listens. */
 final class ServeProcess {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -48,7 +48,7 @@ final class ServeProcess {
                         terminal,
                         Stream.concat(Stream.of("serve"), Stream.of(words)).toArray(String[]::new))));
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> code.isDone() || ready.matcher(out.toString()).find(),
                 () -> new IllegalStateException(err.toString()));
         Matcher printed = ready.matcher(out.toString());

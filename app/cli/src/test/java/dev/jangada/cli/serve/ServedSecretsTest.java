@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ServedSecretsTest {
 
     private static final String MARK = "Mark3d";
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     private Path folder;
@@ -52,7 +52,7 @@ class ServedSecretsTest {
             """.formatted(value));
         Path left;
         try (ChildJvm killed = serve()) {
-            String line = killed.awaitLine(each -> each.startsWith("export KUBECONFIG="), PATIENCE);
+            String line = killed.awaitLine(each -> each.startsWith("export KUBECONFIG="), TIMEOUT);
             left = Path.of(line.substring(line.indexOf('=') + 1));
             killed.kill();
         }
@@ -63,7 +63,7 @@ class ServedSecretsTest {
                 .formatted(token);
         CommandResult ended;
         try (ChildJvm server = serve("--", "sh", "-c", inherited)) {
-            ended = server.awaitEnd(PATIENCE);
+            ended = server.awaitEnd(TIMEOUT);
         }
         assertThat(ended.exit()).as(ended.stderr()).isEqualTo(7);
         String secret = Files.readString(token).replace("\"", "").strip();

@@ -110,7 +110,7 @@ final class UsualWorkloadsTest {
                 .forEach(name -> expected.put(name, "started: rows-not-checked files-started"));
         expected.put("home-assistant.statefulset", "restored: files-restored cannot-be-isolated");
         expected.put("gitea.deployment", "restored: files-restored container-exited");
-        // Its own patience ends at about the same time as that of the drill.
+        // Its own timeout ends at about the same time as that of the drill.
         assertThat(outcomes.remove("wordpress.deployment"))
                 .matches("restored: files-restored (container-exited|not-ready)");
         assertThat(outcomes).isEqualTo(expected);

@@ -8,10 +8,10 @@ import java.util.concurrent.TimeUnit;
 /** Answers only so many requests at the same time. The others wait for a moment, then are asked to come back. */
 public final class RequestLimit implements RequestHandler {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Semaphore places;
-    private final Duration patience;
+    private final Duration timeout;
     private final RequestHandler next;
 
     /**
@@ -20,13 +20,13 @@ public final class RequestLimit implements RequestHandler {
      * @param most how many requests are answered at the same time
      */
     public RequestLimit(int most, RequestHandler next) {
-        this(most, PATIENCE, next);
+        this(most, TIMEOUT, next);
     }
 
-    /** A limit with its own patience. */
-    RequestLimit(int most, Duration patience, RequestHandler next) {
+    /** A limit with its own timeout. */
+    RequestLimit(int most, Duration timeout, RequestHandler next) {
         this.places = new Semaphore(most);
-        this.patience = patience;
+        this.timeout = timeout;
         this.next = next;
     }
 
@@ -34,7 +34,7 @@ public final class RequestLimit implements RequestHandler {
     public void handle(Request request, Response response) throws IOException {
         boolean isIn = false;
         try {
-            isIn = places.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS);
+            isIn = places.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -30,7 +30,7 @@ final class ResponseBody extends OutputStream {
     private static final int PIECES = 8;
 
     /** The time after which a client that takes nothing is left. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private enum End {
         /** More may come. */
@@ -125,9 +125,9 @@ final class ResponseBody extends OutputStream {
         piece.flip();
         if (!written.offer(piece)) {
             sendHead();
-            if (!offerPatiently(piece)) {
+            if (!offerWithinTimeout(piece)) {
                 breakOff();
-                throw new IOException("the client has taken nothing for " + PATIENCE.toMinutes() + " minutes");
+                throw new IOException("the client has taken nothing for " + TIMEOUT.toMinutes() + " minutes");
             }
         }
         if (end == End.OVER) {
@@ -137,9 +137,9 @@ final class ResponseBody extends OutputStream {
         wakeSender();
     }
 
-    private boolean offerPatiently(ByteBuffer full) throws IOException {
+    private boolean offerWithinTimeout(ByteBuffer full) throws IOException {
         try {
-            return written.offer(full, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return written.offer(full, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while a client was awaited");

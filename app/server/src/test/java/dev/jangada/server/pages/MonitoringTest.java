@@ -52,7 +52,7 @@ class MonitoringTest {
 
     private static final Path FILES = Parts.root().resolve("monitoring");
     private static final Path RULES = FILES.resolve("prometheus-rules.yaml");
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @SuppressWarnings("InlineFormatString") // a whole file reads better on its own
@@ -107,14 +107,14 @@ class MonitoringTest {
             try {
                 for (String query : queries()) {
                     Wait.until(
-                            PATIENCE,
+                            TIMEOUT,
                             () -> !ask(client, port, "query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))
                                     .at("/data/result")
                                     .isEmpty(),
                             () -> new IllegalStateException("no data for " + query));
                 }
                 Wait.until(
-                        PATIENCE,
+                        TIMEOUT,
                         () -> !ask(client, port, "rules")
                                 .findValuesAsText("health")
                                 .contains("unknown"),

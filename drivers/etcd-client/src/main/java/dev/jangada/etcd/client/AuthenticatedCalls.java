@@ -36,14 +36,14 @@ final class AuthenticatedCalls implements AutoCloseable {
         return call(endpoint, call, request, usual());
     }
 
-    byte[] call(Endpoint endpoint, EtcdMethod call, byte[] request, AnswerTimeout patience) throws IOException {
-        return loggedIn(endpoint, metadata -> grpc.unaryCall(endpoint.uri(), call.path(), request, metadata, patience));
+    byte[] call(Endpoint endpoint, EtcdMethod call, byte[] request, AnswerTimeout timeout) throws IOException {
+        return loggedIn(endpoint, metadata -> grpc.unaryCall(endpoint.uri(), call.path(), request, metadata, timeout));
     }
 
     /** Makes a call with a stream of responses. */
-    GrpcStream stream(Endpoint endpoint, EtcdMethod call, byte[] request, AnswerTimeout patience) throws IOException {
+    GrpcStream stream(Endpoint endpoint, EtcdMethod call, byte[] request, AnswerTimeout timeout) throws IOException {
         return loggedIn(
-                endpoint, metadata -> grpc.streamingCall(endpoint.uri(), call.path(), request, metadata, patience));
+                endpoint, metadata -> grpc.streamingCall(endpoint.uri(), call.path(), request, metadata, timeout));
     }
 
     /** Makes a call with a stream of responses that the member ends when it has no leader. Source: etcd's rpctypes/md.go. */

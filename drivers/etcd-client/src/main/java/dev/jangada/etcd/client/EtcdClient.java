@@ -78,10 +78,10 @@ public final class EtcdClient implements AutoCloseable {
         return status(endpoint, AnswerTimeout.of(access.answerTimeout()));
     }
 
-    private MemberStatus status(Endpoint endpoint, AnswerTimeout patience) {
+    private MemberStatus status(Endpoint endpoint, AnswerTimeout timeout) {
         return of(
                 endpoint,
-                at -> MemberStatus.read(at, new ProtoReader(caller.call(at, EtcdMethod.STATUS, EMPTY, patience))));
+                at -> MemberStatus.read(at, new ProtoReader(caller.call(at, EtcdMethod.STATUS, EMPTY, timeout))));
     }
 
     /** Requests the status of all endpoints in parallel, and returns the results in the order of the endpoints. */
@@ -90,15 +90,15 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /** Requests the status of some members in parallel. */
-    List<MemberProbe> probe(List<Endpoint> endpoints, AnswerTimeout patience) {
+    List<MemberProbe> probe(List<Endpoint> endpoints, AnswerTimeout timeout) {
         var probes = new ArrayList<MemberProbe>();
-        Workers.inOrder(endpoints, endpoints.size(), endpoint -> probe(endpoint, patience), probes::add);
+        Workers.inOrder(endpoints, endpoints.size(), endpoint -> probe(endpoint, timeout), probes::add);
         return probes;
     }
 
-    private MemberProbe probe(Endpoint endpoint, AnswerTimeout patience) {
+    private MemberProbe probe(Endpoint endpoint, AnswerTimeout timeout) {
         try {
-            return new MemberProbe(endpoint, Optional.of(status(endpoint, patience)), Optional.empty());
+            return new MemberProbe(endpoint, Optional.of(status(endpoint, timeout)), Optional.empty());
         } catch (Problem problem) {
             return new MemberProbe(endpoint, Optional.empty(), Optional.of(problem));
         }
@@ -127,12 +127,12 @@ public final class EtcdClient implements AutoCloseable {
         return hashKv(endpoint, revision, AnswerTimeout.of(access.answerTimeout()));
     }
 
-    HashKvResponse hashKv(Endpoint endpoint, long revision, AnswerTimeout patience) {
+    HashKvResponse hashKv(Endpoint endpoint, long revision, AnswerTimeout timeout) {
         byte[] request = new ProtoWriter().numberUnlessZero(1, revision).toBytes();
         return of(
                 endpoint,
                 at -> HashKvResponse.read(
-                        revision, new ProtoReader(caller.call(at, EtcdMethod.HASH_KV, request, patience))));
+                        revision, new ProtoReader(caller.call(at, EtcdMethod.HASH_KV, request, timeout))));
     }
 
     /** Returns the cluster's ID and newest revision by a linearizable read, so that a member that lags behind cannot answer too low. */
@@ -245,14 +245,14 @@ public final class EtcdClient implements AutoCloseable {
      *
      * @param to receives the data; its exceptions are passed on
      * @param progress called after every part
-     * @param patience how long to wait for the first part
+     * @param timeout how long to wait for the first part
      * @throws Problem if the stream breaks or the SHA-256 is wrong
      * @throws IOException only from {@code to}
      */
     ReceivedSnapshot snapshot(
-            Endpoint endpoint, WritableByteChannel to, SnapshotProgress progress, AnswerTimeout patience)
+            Endpoint endpoint, WritableByteChannel to, SnapshotProgress progress, AnswerTimeout timeout)
             throws IOException {
-        return new SnapshotStream(access, endpoint, to, progress).receive(caller, patience);
+        return new SnapshotStream(access, endpoint, to, progress).receive(caller, timeout);
     }
 
     /**

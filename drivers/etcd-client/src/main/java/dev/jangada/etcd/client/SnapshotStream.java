@@ -61,8 +61,8 @@ final class SnapshotStream {
         }
     }
 
-    ReceivedSnapshot receive(AuthenticatedCalls caller, AnswerTimeout patience) throws IOException {
-        try (GrpcStream stream = open(caller, patience)) {
+    ReceivedSnapshot receive(AuthenticatedCalls caller, AnswerTimeout timeout) throws IOException {
+        try (GrpcStream stream = open(caller, timeout)) {
             for (byte[] message = next(stream); message != null; message = next(stream)) {
                 take(message);
             }
@@ -74,9 +74,9 @@ final class SnapshotStream {
         return new ReceivedSnapshot(received, HexFormat.of().formatHex(tail), (int) crc.getValue());
     }
 
-    private GrpcStream open(AuthenticatedCalls caller, AnswerTimeout patience) {
+    private GrpcStream open(AuthenticatedCalls caller, AnswerTimeout timeout) {
         try {
-            return caller.stream(endpoint, EtcdMethod.SNAPSHOT, new byte[0], patience);
+            return caller.stream(endpoint, EtcdMethod.SNAPSHOT, new byte[0], timeout);
         } catch (IOException e) {
             // The member has just returned its status, so the address uses the correct scheme.
             boolean hungUp = e instanceof EOFException || e.getClass() == SocketException.class;

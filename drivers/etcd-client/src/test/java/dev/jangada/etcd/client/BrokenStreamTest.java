@@ -185,8 +185,8 @@ class BrokenStreamTest {
         return new SnapshotSaver(client, Clock.systemUTC(), UnaryOperator.identity(), MemberFailoverTest.ONCE);
     }
 
-    private EtcdAccess through(TcpProxy way, Duration patience) {
-        return Reach.to(secured, way.url()).withTimeouts(Duration.ofSeconds(5), patience);
+    private EtcdAccess through(TcpProxy way, Duration timeout) {
+        return Reach.to(secured, way.url()).withTimeouts(Duration.ofSeconds(5), timeout);
     }
 
     private void told(EtcdAccess access, SnapshotProgress progress, String... texts) {

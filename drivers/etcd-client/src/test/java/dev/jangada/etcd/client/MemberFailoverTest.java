@@ -76,8 +76,8 @@ class MemberFailoverTest {
         second.close();
     }
 
-    private EtcdAccess both(Duration patience) {
-        return Reach.to(cluster, first.url(), second.url()).withTimeouts(Duration.ofSeconds(5), patience);
+    private EtcdAccess both(Duration timeout) {
+        return Reach.to(cluster, first.url(), second.url()).withTimeouts(Duration.ofSeconds(5), timeout);
     }
 
     private SavedSnapshot save(EtcdAccess access, Backoff backoff, SnapshotProgress progress) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Standalone
 final class WatchTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration MOMENT = Duration.ofMillis(20);
 
     @SuppressWarnings("NullAway.Init")
@@ -79,7 +79,7 @@ final class WatchTest {
                 EtcdClient client = EtcdClient.open(Reach.to(cluster, proxy.url()))) {
             proxy.cutAfter(900_000);
             try (Watch watch = Watch.open(client, first(client), revision)) {
-                assertThatThrownBy(() -> watch.next(PATIENCE))
+                assertThatThrownBy(() -> watch.next(TIMEOUT))
                         .isInstanceOfSatisfying(
                                 Problem.class,
                                 problem -> assertThat(problem.message()).isEqualTo(EtcdClientMessage.BROKEN));
@@ -99,12 +99,12 @@ final class WatchTest {
 
         try (EtcdClient client = EtcdClient.open(Reach.of(cluster));
                 Watch watch = Watch.open(client, first(client), old)) {
-            assertThat(watch.next(PATIENCE)).isEqualTo(new Watch.Compacted(compacted));
+            assertThat(watch.next(TIMEOUT)).isEqualTo(new Watch.Compacted(compacted));
         }
     }
 
     private static List<WatchEvent> events(Watch watch, long revision) {
-        var next = (Watch.Revision) watch.next(PATIENCE);
+        var next = (Watch.Revision) watch.next(TIMEOUT);
         assertThat(next.revision()).isEqualTo(revision);
         return next.events();
     }

@@ -28,7 +28,7 @@ import java.util.TreeMap;
  */
 final class FuzzWork {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int PAGE = 4096;
     private static final Mutation[] KINDS = Mutation.values();
 
@@ -107,7 +107,7 @@ final class FuzzWork {
     /** Everything that can be read of a file; only a problem that says that data are corrupt may come of it. */
     private Reading read(byte[] bytes) throws IOException {
         Path path = Files.write(folder.resolve("damaged"), bytes);
-        return assertTimeoutPreemptively(PATIENCE, () -> {
+        return assertTimeoutPreemptively(TIMEOUT, () -> {
             try (EtcdFile file = EtcdFile.open(path, OpenOptions.defaults())) {
                 EtcdFile.Verified verified = file.verifyAndHash(50);
                 BoltCheck check = verified.check();

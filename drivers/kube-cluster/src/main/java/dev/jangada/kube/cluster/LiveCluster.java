@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 public final class LiveCluster {
 
     /** How long a server that fails or does not answer is retried, unless the caller chooses. */
-    public static final Duration DEFAULT_PATIENCE = Timeouts.DEFAULT.total();
+    public static final Duration DEFAULT_TIMEOUT = Timeouts.DEFAULT.total();
 
     private LiveCluster() {}
 
@@ -57,10 +57,10 @@ public final class LiveCluster {
     /**
      * Connects to a cluster with another timeout than 90 s.
      *
-     * @param patience how long to retry a server that fails or does not answer, before a kind becomes a gap
+     * @param timeout how long to retry a server that fails or does not answer, before a kind becomes a gap
      */
-    public static LiveSource open(KubeconfigContext access, Duration patience) {
-        return open(access, Environment.ofProcess(), Timeouts.DEFAULT.withTotal(patience));
+    public static LiveSource open(KubeconfigContext access, Duration timeout) {
+        return open(access, Environment.ofProcess(), Timeouts.DEFAULT.withTotal(timeout));
     }
 
     /**
@@ -69,7 +69,7 @@ public final class LiveCluster {
      *
      * @param addresses IP addresses or host names of the control plane nodes
      * @param headStart how long only the server of the kubeconfig is tried; the others then have twice as long
-     * @param patience how long to retry a server that fails or does not answer
+     * @param timeout how long to retry a server that fails or does not answer
      * @param waiting as for {@link #open(KubeconfigContext, Consumer)}
      * @throws Problem that of the kubeconfig's server, if no server answers
      */
@@ -77,9 +77,9 @@ public final class LiveCluster {
             KubeconfigContext access,
             List<String> addresses,
             Duration headStart,
-            Duration patience,
+            Duration timeout,
             Consumer<Problem> waiting) {
-        return new ApiServerFailover(access, Environment.ofProcess(), Timeouts.DEFAULT.withTotal(patience))
+        return new ApiServerFailover(access, Environment.ofProcess(), Timeouts.DEFAULT.withTotal(timeout))
                 .open(addresses, headStart, waiting);
     }
 
@@ -90,8 +90,8 @@ public final class LiveCluster {
      * @return empty if the kubeconfig names another server and has no CA to verify this one
      * @throws Problem if the server does not answer
      */
-    public static Optional<LiveSource> openOnNode(KubeconfigContext access, List<String> addresses, Duration patience) {
-        return new ApiServerFailover(access, Environment.ofProcess(), Timeouts.DEFAULT.withTotal(patience))
+    public static Optional<LiveSource> openOnNode(KubeconfigContext access, List<String> addresses, Duration timeout) {
+        return new ApiServerFailover(access, Environment.ofProcess(), Timeouts.DEFAULT.withTotal(timeout))
                 .openOnNode(addresses);
     }
 

@@ -116,7 +116,7 @@ class KindReaderTest {
     }
 
     @Test
-    void givesAKindUpWhenPatienceIsOver() {
+    void givesAKindUpWhenTimeoutIsOver() {
         assertThatThrownBy(() -> read(request -> Reply.of(503, FakeApiServer.status(503, "etcd is down", ""))))
                 .isInstanceOfSatisfying(Problem.class, problem -> {
                     assertThat(problem.exitCode()).isEqualTo(ExitCode.FAILED);

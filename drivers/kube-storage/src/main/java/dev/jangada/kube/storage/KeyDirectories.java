@@ -16,7 +16,7 @@ public final class KeyDirectories {
     private static final byte[] SERVICES = KeyLayout.bytes("services/");
 
     /** Kept as a whole key, because it shows what the prefix is. */
-    private static final byte[] WITNESS = KeyLayout.bytes(KeyLayout.KUBE_SYSTEM);
+    private static final byte[] KNOWN_KEY = KeyLayout.bytes(KeyLayout.KUBE_SYSTEM);
 
     /** Number of slashes for keys that do not belong to Kubernetes, such as {@code /app/settings/}. */
     private static final int SLASHES = 3;
@@ -51,7 +51,7 @@ public final class KeyDirectories {
                 return upTo(two ? 2 : 1, key, prefix.length);
             }
         }
-        return key.length > WITNESS.length && has(WITNESS, key, key.length - WITNESS.length)
+        return key.length > KNOWN_KEY.length && has(KNOWN_KEY, key, key.length - KNOWN_KEY.length)
                 ? key.length
                 : upTo(SLASHES, key, 0);
     }

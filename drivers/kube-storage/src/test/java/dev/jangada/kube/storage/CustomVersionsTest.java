@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Standalone
 final class CustomVersionsTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String GROUP = "sea.example.com";
     private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final String ANY = """
@@ -237,6 +237,6 @@ final class CustomVersionsTest {
     }
 
     private static void eventually(String what, BooleanSupplier condition) {
-        Wait.until(PATIENCE, condition, () -> new LabException("not in " + PATIENCE + ": " + what));
+        Wait.until(TIMEOUT, condition, () -> new LabException("not in " + TIMEOUT + ": " + what));
     }
 }

@@ -37,13 +37,13 @@ public final class UnreadableFiles {
     /**
      * Reads from a file.
      *
-     * @param patiently makes all attempts; it is skipped for a file that has failed before, since a pack has thousands of parts
+     * @param withRetries makes all attempts; it is skipped for a file that has failed before, since a pack has thousands of parts
      * @throws Problem with {@link RepositoryMessage#FILE_UNREADABLE} if only this file fails
      */
-    byte[] read(Handle handle, Supplier<byte[]> attempt, Supplier<byte[]> patiently) {
+    byte[] read(Handle handle, Supplier<byte[]> attempt, Supplier<byte[]> withRetries) {
         if (!known.contains(handle.path())) {
             try {
-                return patiently.get();
+                return withRetries.get();
             } catch (Problem problem) {
                 if (!mayConcernOneFile(problem) || !deliversOtherThan(handle)) {
                     throw problem;

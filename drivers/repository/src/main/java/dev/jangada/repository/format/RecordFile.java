@@ -40,7 +40,7 @@ public final class RecordFile {
     private final Id name;
     private final boolean isCheckpoint;
     private final boolean isIncomplete;
-    private final boolean isFromWitness;
+    private final boolean isFromOutside;
     private final Optional<String> formerLocation;
     private final long generation;
     private final List<Block> blocks = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class RecordFile {
         this.name = Id.of(bytes);
         this.isCheckpoint = header.path("checkpoint").asBoolean();
         this.isIncomplete = header.path("incomplete").asBoolean();
-        this.isFromWitness = header.path("witness").asBoolean();
+        this.isFromOutside = header.path("witness").asBoolean();
         this.formerLocation = header.optional("formerLocation").map(JsonNode::asText);
         this.generation = header.path("generation").asLong();
         this.removed = ids(header.path("removed"));
@@ -108,9 +108,9 @@ public final class RecordFile {
         return isIncomplete;
     }
 
-    /** Whether a witness outside the storage has added its snapshots, because the storage lacked them. */
-    public boolean isFromWitness() {
-        return isFromWitness;
+    /** Whether a copy or a machine has added its snapshots, because the storage lacked them. */
+    public boolean isFromOutside() {
+        return isFromOutside;
     }
 
     /** The repository in which its snapshots stayed behind, if they did; an empty text if its location is unknown. */
@@ -188,8 +188,8 @@ public final class RecordFile {
             }
         }
 
-        /** See {@link RecordFile#isFromWitness}. */
-        public synchronized Builder fromWitness() {
+        /** See {@link RecordFile#isFromOutside}. */
+        public synchronized Builder fromOutside() {
             header.put("witness", true);
             return this;
         }
@@ -197,7 +197,7 @@ public final class RecordFile {
         /** See {@link RecordFile#formerLocation}. */
         public synchronized Builder leftBehindIn(String location) {
             header.put("formerLocation", location);
-            return fromWitness();
+            return fromOutside();
         }
 
         private void endBlock() {

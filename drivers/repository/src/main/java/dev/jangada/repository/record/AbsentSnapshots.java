@@ -56,16 +56,16 @@ final class AbsentSnapshots {
         if (vanished.isEmpty() && rewritten.isEmpty() && !isRecordLost) {
             return SnapshotLosses.NONE;
         }
-        List<RecordFile> witnessed = record.files().stream()
-                .filter(file -> file.isFromWitness() && file.stored().anyMatch(vanished::containsKey))
+        List<RecordFile> reported = record.files().stream()
+                .filter(file -> file.isFromOutside() && file.stored().anyMatch(vanished::containsKey))
                 .toList();
-        Optional<String> former = witnessed.stream()
+        Optional<String> former = reported.stream()
                 .flatMap(file -> file.formerLocation().stream())
                 .max(String::compareTo);
         Cause cause = Cause.UNKNOWN;
         if (former.isPresent()) {
             cause = Cause.MOVE;
-        } else if (!witnessed.isEmpty() || record.isSetBack()) {
+        } else if (!reported.isEmpty() || record.isSetBack()) {
             cause = Cause.ROLLBACK;
         }
         return new SnapshotLosses(

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** This machine's copy of a record, for a witness that follows backups from one repository to the next. */
+/** This machine's copy of a record, for following backups from one repository to the next. */
 public final class LocalRecord {
 
     private static final Id UNKNOWN_TREE = Id.of(new byte[0]);

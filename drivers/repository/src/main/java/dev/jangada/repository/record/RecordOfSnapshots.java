@@ -408,7 +408,7 @@ public final class RecordOfSnapshots {
         }
     }
 
-    /** A file of the record, which a witness outside the storage can remember. */
+    /** A file of the record, which a copy or a machine can remember. */
     public record Position(Id file, long generation) {}
 
     /** Where the storage has recorded a snapshot, if it has. */
@@ -426,7 +426,7 @@ public final class RecordOfSnapshots {
     /** Records snapshots that the storage has had before it was set back, so that they count as vanished. */
     public void expect(Map<Id, Snapshot> lost) {
         record.ifPresent(files -> {
-            RecordFile.Builder update = files.newFile().fromWitness();
+            RecordFile.Builder update = files.newFile().fromOutside();
             lost.forEach((id, snapshot) -> update.add(id, snapshot.bytes()));
             files.add(update.update(files.last().generation(), List.of()));
         });

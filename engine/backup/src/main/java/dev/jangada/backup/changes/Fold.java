@@ -71,7 +71,8 @@ final class Fold {
             if (fold.isOvertaken) {
                 return new FoldResult(0, 0, warnings);
             }
-            // Deletions need a new generation too: a slow fold may still finish a rival of the previous one.
+            // Deletions need a new generation too: a slow fold may still finish another file of the previous
+            // generation.
             if (fold.next.isModified(fold.ignored) || !fold.deletable.isEmpty()) {
                 fold.next.finish(fold.ignored, now, tool);
             }

@@ -35,9 +35,9 @@ final class ServingCertificate {
      * The expiry; empty if the server shows no certificate.
      *
      * @param server the server's address; empty result for anything except https
-     * @param patience the timeout of the connection and of each read
+     * @param timeout the timeout of the connection and of each read
      */
-    static Optional<Instant> expiry(URI server, Duration patience) {
+    static Optional<Instant> expiry(URI server, Duration timeout) {
         if (!"https".equals(server.getScheme()) || server.getHost() == null) {
             return Optional.empty();
         }
@@ -45,8 +45,8 @@ final class ServingCertificate {
         int port = server.getPort() < 0 ? HTTPS : server.getPort();
         var seen = new Seen();
         try (var plain = new Socket()) {
-            plain.connect(new InetSocketAddress(host, port), (int) patience.toMillis());
-            plain.setSoTimeout((int) patience.toMillis());
+            plain.connect(new InetSocketAddress(host, port), (int) timeout.toMillis());
+            plain.setSoTimeout((int) timeout.toMillis());
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {seen}, null);
             try (var socket = (SSLSocket) context.getSocketFactory().createSocket(plain, host, port, true)) {

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 /** Collects the state of the API server, etcd, the backups and the last scheduled run. */
 final class StatusProbes {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private StatusProbes() {}
 
@@ -101,7 +101,7 @@ final class StatusProbes {
         ApiStatus status = ApiStatus.of(
                 api.source(), api.replacedServer(), order.backups().isPresent() ? claims(api) : Optional.empty());
         status.server()
-                .flatMap(server -> ServingCertificate.expiry(URI.create(server), order.scaled(PATIENCE)))
+                .flatMap(server -> ServingCertificate.expiry(URI.create(server), order.scaled(TIMEOUT)))
                 .ifPresent(ends -> certificates.add(new Certificate("api-server", ends)));
         api.clientCertificateEnds().ifPresent(ends -> certificates.add(new Certificate("api-client", ends)));
         return new ApiProbe(Optional.of(status), certificates);
@@ -154,7 +154,7 @@ final class StatusProbes {
         // Skips members that did not answer.
         status.members().stream()
                 .filter(member -> member.status().isPresent())
-                .forEach(member -> ServingCertificate.expiry(member.endpoint().uri(), order.scaled(PATIENCE))
+                .forEach(member -> ServingCertificate.expiry(member.endpoint().uri(), order.scaled(TIMEOUT))
                         .ifPresent(ends -> certificates.add(
                                 new Headroom.Certificate(member.endpoint().toString(), ends))));
         return new EtcdProbe(Optional.of(status), Optional.empty(), Optional.empty(), certificates);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("continuous-backup")
 @Standalone
 class KilledWriterTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String STOPPED = "stopped after ";
     private static final String END = "the end";
     private static final Set<String> UNDER_LOCK =
@@ -64,7 +64,7 @@ class KilledWriterTest {
                 .withOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED")
                 .start(root.toString(), Integer.toString(write))) {
             String step =
-                    child.awaitLine(line -> line.startsWith(STOPPED), PATIENCE).substring(STOPPED.length());
+                    child.awaitLine(line -> line.startsWith(STOPPED), TIMEOUT).substring(STOPPED.length());
             if (UNDER_LOCK.contains(step)) {
                 assertThatThrownBy(() -> prune(root), "a prune after %s", step)
                         .isInstanceOf(IllegalStateException.class);

@@ -32,7 +32,7 @@ final class RunningRecorder implements RecorderListener, AutoCloseable {
 
     static final String CLUSTER = "production";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     final List<Problem> warnings = new CopyOnWriteArrayList<>();
     final List<Endpoint> followed = new CopyOnWriteArrayList<>();
@@ -114,7 +114,7 @@ final class RunningRecorder implements RecorderListener, AutoCloseable {
 
     void await(BooleanSupplier condition) {
         Wait.until(
-                PATIENCE,
+                TIMEOUT,
                 () -> (ended.isCompletedExceptionally() && ended.join()) || condition.getAsBoolean(),
                 () -> new IllegalStateException("still " + state + " after " + warnings));
     }

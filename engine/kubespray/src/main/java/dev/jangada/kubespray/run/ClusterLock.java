@@ -36,7 +36,7 @@ public final class ClusterLock implements AutoCloseable {
     private static final Duration SILENCE = OpenInput.PAUSE.multipliedBy(10);
 
     private static final Duration LONGEST_RUN = Duration.ofDays(7);
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
     private static final int END_SECONDS = 5;
 
     private final CountDownLatch isOver = new CountDownLatch(1);
@@ -97,7 +97,7 @@ public final class ClusterLock implements AutoCloseable {
             }
         });
         String said = answer.line
-                .completeOnTimeout("", PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .completeOnTimeout("", TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
         if (said.startsWith(HELD) || said.startsWith(CHANGED)) {
             lock.close();

@@ -9,7 +9,7 @@ import threading
 import time
 
 # How long the command may take to end after the interrupt, in seconds.
-PATIENCE = 8
+TIMEOUT = 8
 
 # Ctrl-C in the terminal is not for the command: who started it decides.
 os.setsid()
@@ -28,7 +28,7 @@ def interrupt() -> None:
         with contextlib.suppress(OSError):
             os.unlink(os.path.join(sys.path[0], name))
     process.send_signal(signal.SIGINT)
-    time.sleep(PATIENCE)
+    time.sleep(TIMEOUT)
     os.killpg(0, signal.SIGKILL)
 
 

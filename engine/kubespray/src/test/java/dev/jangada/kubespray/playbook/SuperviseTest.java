@@ -18,14 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lab")
 class SuperviseTest {
 
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     @TempDir
     private Path folder;
 
     /** Starts a shell script, and ends its input when it has printed a line. */
     private int supervise(String command) throws IOException, InterruptedException {
-        String script = Tables.text(PlaybookRunner.class, "supervise.py").replace("PATIENCE = 8", "PATIENCE = 0.2");
+        String script = Tables.text(PlaybookRunner.class, "supervise.py").replace("TIMEOUT = 8", "TIMEOUT = 0.2");
         Path supervise = Files.writeString(folder.resolve("supervise.py"), script);
         Process process = new ProcessBuilder(
                         Parts.installed("python3", "python3"), supervise.toString(), "bash", "-c", command)
@@ -33,7 +33,7 @@ class SuperviseTest {
         try (var output = process.inputReader()) {
             assertThat(output.readLine()).isEqualTo("begun");
             process.getOutputStream().close();
-            assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             return process.exitValue();
         } finally {
             process.destroyForcibly();

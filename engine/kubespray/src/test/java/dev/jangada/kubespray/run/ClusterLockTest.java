@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lab")
 class ClusterLockTest {
 
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     @TempDir
     private Path folder;
@@ -64,14 +64,14 @@ class ClusterLockTest {
         ana.getOutputStream().flush();
         assertThat(answer(hold("reset, bob", "", "60"))).isEqualTo("held install, ana");
         ana.getOutputStream().close();
-        assertThat(ana.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(ana.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         Process bob = hold("reset, bob", "", "60");
         assertThat(answer(bob)).as("planned before that install").isEqualTo("changed install, ana");
-        assertThat(bob.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(bob.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
 
         Process switchedOff = hold("reset, bob", "install, ana", "0.2");
         assertThat(answer(switchedOff)).isEqualTo("taken");
-        assertThat(switchedOff.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(switchedOff.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(answer(hold("install, ana", "reset, bob", "60"))).isEqualTo("taken");
     }
 }

@@ -110,11 +110,11 @@ public record ClusterAccess(UserSetup user, ClusterOverrides overrides) {
     /**
      * Connects to the running cluster to see how it is now.
      *
-     * @param patience how long to try again while it does not answer
+     * @param timeout how long to try again while it does not answer
      * @throws Problem as {@link #open(String, Optional)}
      */
-    public LiveSource open(Duration patience) {
-        return warned(LiveCluster.open(kubeAccess(LIVE, Optional.empty()), patience));
+    public LiveSource open(Duration timeout) {
+        return warned(LiveCluster.open(kubeAccess(LIVE, Optional.empty()), timeout));
     }
 
     /**
@@ -129,18 +129,18 @@ public record ClusterAccess(UserSetup user, ClusterOverrides overrides) {
                 kubeAccess(LIVE, Optional.empty()),
                 addresses(hosts),
                 FAILOVER_DELAY,
-                LiveCluster.DEFAULT_PATIENCE,
+                LiveCluster.DEFAULT_TIMEOUT,
                 user.notices()::waiting));
     }
 
     /**
      * As {@link #openAny(List)}, to see how the cluster is now.
      *
-     * @param patience how long to try again while a server does not answer
+     * @param timeout how long to try again while a server does not answer
      */
-    public LiveSource openAny(List<Host> hosts, Duration patience) {
+    public LiveSource openAny(List<Host> hosts, Duration timeout) {
         return warned(LiveCluster.openAny(
-                kubeAccess(LIVE, Optional.empty()), addresses(hosts), patience.dividedBy(2), patience, _ -> {}));
+                kubeAccess(LIVE, Optional.empty()), addresses(hosts), timeout.dividedBy(2), timeout, _ -> {}));
     }
 
     /**
@@ -148,8 +148,8 @@ public record ClusterAccess(UserSetup user, ClusterOverrides overrides) {
      *
      * @throws Problem as {@link #open(String, Optional)}
      */
-    public Optional<LiveSource> openOn(Host node, Duration patience) {
-        return LiveCluster.openOnNode(kubeAccess(LIVE, Optional.empty()), addresses(List.of(node)), patience);
+    public Optional<LiveSource> openOn(Host node, Duration timeout) {
+        return LiveCluster.openOnNode(kubeAccess(LIVE, Optional.empty()), addresses(List.of(node)), timeout);
     }
 
     private static List<String> addresses(List<Host> hosts) {

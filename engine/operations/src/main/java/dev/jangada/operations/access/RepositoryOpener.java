@@ -251,7 +251,7 @@ public final class RepositoryOpener {
                         .isPresent())
                 .ifPresent(member -> member.rememberStatusKey(
                         user.folders(), repository.status().key()));
-        MoveWitness.follow(user, location, repository, records(user.folders()));
+        RepositoryMoves.follow(user, location, repository, records(user.folders()));
         return repository;
     }
 

@@ -73,8 +73,8 @@ record TargetCluster(
      */
     <R> R withLock(Action action, Supplier<R> work) {
         runs.requireNone(name);
-        try (SshConnector patient = inventory.cluster().hosts().connector(hosts, LOCK_IDLE_TIMEOUT);
-                ConnectedHost host = patient.connect(first());
+        try (SshConnector connector = inventory.cluster().hosts().connector(hosts, LOCK_IDLE_TIMEOUT);
+                ConnectedHost host = connector.connect(first());
                 var _ = ClusterLock.take(host, action, installed.lastRun(host.name()))) {
             return work.get();
         }

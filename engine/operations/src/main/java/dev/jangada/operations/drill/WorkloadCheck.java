@@ -150,7 +150,7 @@ final class WorkloadCheck {
             if (!left.isEmpty()) {
                 throw new Problem(ExitCode.FAILED, DrillOperationMessage.DRILL_VOLUMES_LEFT, String.join(" ", left));
             }
-            takeTurns(drill, chosen, history);
+            drillInRotation(drill, chosen, history);
             if (!drill.imagesWithoutPull().isEmpty()) {
                 results.add(CheckResult.notChecked(
                         Check.WORKLOADS,
@@ -179,7 +179,7 @@ final class WorkloadCheck {
                 : workload.state() != DrilledWorkload.State.NOT_CHECKED;
     }
 
-    private void takeTurns(WorkloadDrill drill, List<StoredWorkload> chosen, List<WorkloadRecord> history) {
+    private void drillInRotation(WorkloadDrill drill, List<StoredWorkload> chosen, List<WorkloadRecord> history) {
         Map<String, WorkloadRecord> earlier =
                 history.stream().collect(Collectors.toMap(WorkloadRecord::name, record -> record));
         long begun = System.nanoTime();

@@ -17,19 +17,19 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * The version of the Kubernetes that uses an etcd. The API server does not store its version, so it is taken from the first witness that
+ * The version of the Kubernetes that uses an etcd. The API server does not store its version, so it is taken from the first kind of object that
  * exists. Memory is needed for one object and the keys of one kind, or for all keys once if Kubernetes uses an unusual prefix.
  *
  * @param version for example {@code v1.36.1}; several, with commas between, in the middle of an upgrade
- * @param witness what says it
+ * @param origin what says it
  */
-public record KubernetesVersion(String version, Witness witness) {
+public record KubernetesVersion(String version, Origin origin) {
 
     private static final Pattern IMAGE = Pattern.compile(":(v\\d+\\.\\d+\\.[^@:/]+)(@.*)?$");
     private static final Pattern KUBEADM = Pattern.compile("(?m)^kubernetesVersion:\\s*\"?(v?\\d[^\\s\"]*)");
 
     /** The objects that name a version, the most reliable first. */
-    public enum Witness {
+    public enum Origin {
         /** The images of the API server's pods, if it runs in pods. */
         API_SERVER("kube-apiserver", "/pods/kube-system/kube-apiserver-"),
         /** The configuration of kubeadm. */
@@ -40,7 +40,7 @@ public record KubernetesVersion(String version, Witness witness) {
         private final String word;
         private final String keys;
 
-        Witness(String word, String keys) {
+        Origin(String word, String keys) {
             this.word = word;
             this.keys = keys;
         }
@@ -64,14 +64,14 @@ public record KubernetesVersion(String version, Witness witness) {
         } catch (Problem nothingThere) {
             return Optional.empty();
         }
-        return Stream.of(Witness.values())
-                .flatMap(witness -> roots.stream().flatMap(root -> asked(data, root, witness).stream()))
+        return Stream.of(Origin.values())
+                .flatMap(origin -> roots.stream().flatMap(root -> asked(data, root, origin).stream()))
                 .findFirst();
     }
 
-    private static Optional<KubernetesVersion> asked(EtcdFileData data, String root, Witness witness) {
+    private static Optional<KubernetesVersion> asked(EtcdFileData data, String root, Origin origin) {
         try {
-            StoredKeys keys = data.at(data.currentRevision(), root + witness.keys);
+            StoredKeys keys = data.at(data.currentRevision(), root + origin.keys);
             if (keys.size() == 0) {
                 return Optional.empty();
             }
@@ -84,18 +84,18 @@ public record KubernetesVersion(String version, Witness witness) {
                         .map(place -> decoder.object(value, place.resource(), "")
                                 .object()
                                 .tree())
-                        .ifPresent(object -> said(witness, object).forEach(versions::add));
+                        .ifPresent(object -> said(origin, object).forEach(versions::add));
             }
             return versions.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new KubernetesVersion(String.join(", ", versions), witness));
+                    : Optional.of(new KubernetesVersion(String.join(", ", versions), origin));
         } catch (Problem unreadable) {
             return Optional.empty();
         }
     }
 
-    private static Stream<String> said(Witness witness, JsonNode object) {
-        return switch (witness) {
+    private static Stream<String> said(Origin origin, JsonNode object) {
+        return switch (origin) {
             case API_SERVER -> images(object);
             case KUBEADM -> configured(object);
             case KUBELETS -> kubelet(object);

@@ -181,9 +181,9 @@ public final class CopyBackups {
             // Asked first, because a copy that fills the gaps must not hide that somebody deletes there.
             Optional<VanishedSnapshots> vanished = target.name().map(_ -> new RecordedSnapshots(opened).vanished());
             if (isAll && target.name().isPresent() && !wanted.isEmpty()) {
-                var witness = new SourceWitness(source, opened);
-                witness.compare();
-                witness.remember(wanted.getLast());
+                var checkpoint = new SourceCheckpoint(source, opened);
+                checkpoint.compare();
+                checkpoint.remember(wanted.getLast());
             }
             ExpiredData expired = isAll && target.name().isPresent() ? ExpiredData.in(opened) : ExpiredData.NONE;
             Result result = transfer(new Transfer(catalog, opened, whose, wanted, isAll, expired, listener));

@@ -98,13 +98,13 @@ record PodAccess(List<ApiServer> servers, Waiting waiting, BiFunction<ApiServer,
 
     /** Repeats the request, unless the certificate is wrong. */
     private Optional<Problem> failure(
-            ApiServer server, PortableKubeconfig kubeconfig, Duration patience, Duration timeout) {
+            ApiServer server, PortableKubeconfig kubeconfig, Duration timeout, Duration requestTimeout) {
         return waiting.until(
                 LocalizedMessage.of(ProofMessage.WAIT_POD_ACCESS),
-                patience,
+                timeout,
                 () -> {
                     try {
-                        server.getAs(kubeconfig, PATH, timeout);
+                        server.getAs(kubeconfig, PATH, requestTimeout);
                         return Optional.of(Optional.<Problem>empty());
                     } catch (Problem problem) {
                         if (!reason(problem).contains("x509")) {

@@ -63,7 +63,7 @@ public final class LeftoverRepair implements Detector, Repair {
     @Override
     public List<Cause> detect(Observation observation, Diagnosis earlier) {
         boolean hasQuorum = observation.hasQuorum();
-        return witness(observation).filter(host -> !earlier.explains(host.name(), Component.ETCD)).stream()
+        return reachableMember(observation).filter(host -> !earlier.explains(host.name(), Component.ETCD)).stream()
                 .flatMap(host -> candidates(observation, host).stream()
                         .filter(candidate -> hasQuorum || !candidate.entry().learner())
                         .map(candidate -> cause(observation, host, candidate)))
@@ -71,7 +71,7 @@ public final class LeftoverRepair implements Detector, Repair {
     }
 
     /** The host that is asked: a healthy member, or the only member, which an added voter leaves without a quorum. */
-    private static Optional<ObservedHost> witness(Observation observation) {
+    private static Optional<ObservedHost> reachableMember(Observation observation) {
         List<ObservedHost> installed = observation.members();
         if (observation.etcd().filter(EtcdStatus::isSplit).isPresent()) {
             return Optional.empty();
@@ -85,10 +85,10 @@ public final class LeftoverRepair implements Detector, Repair {
                         .findFirst();
     }
 
-    private static List<Candidate> candidates(Observation observation, ObservedHost witness) {
+    private static List<Candidate> candidates(Observation observation, ObservedHost observer) {
         List<Member> listed = observation.etcd().map(EtcdStatus::listed).orElse(List.of());
         List<Member> entries = listed.isEmpty() && !observation.hasQuorum()
-                ? observation.get(new PeerMemberList(witness.name())).orElse(List.of())
+                ? observation.get(new PeerMemberList(observer.name())).orElse(List.of())
                 : listed;
         // A member that has started is missing too, so more than a join has failed.
         if (!observation.hasQuorum()
@@ -98,7 +98,7 @@ public final class LeftoverRepair implements Detector, Repair {
         return entries.stream()
                 .filter(entry -> isUnfinished(entry) && !entry.peerUrls().isEmpty())
                 .flatMap(entry -> observation
-                        .get(new PeerPort(witness.name(), entry.peerUrls().getFirst()))
+                        .get(new PeerPort(observer.name(), entry.peerUrls().getFirst()))
                         .stream()
                         // A host that has etcd installed for this entry is rejoined by a recovery.
                         .filter(port -> port == PeerPort.State.OPEN || !isInstalled(observation, entry))
@@ -132,7 +132,7 @@ public final class LeftoverRepair implements Detector, Repair {
         };
     }
 
-    private static Cause cause(Observation observation, ObservedHost witness, Candidate candidate) {
+    private static Cause cause(Observation observation, ObservedHost observer, Candidate candidate) {
         Member entry = candidate.entry();
         String url = entry.peerUrls().getFirst();
         Cause cause;
@@ -153,7 +153,7 @@ public final class LeftoverRepair implements Detector, Repair {
                     CODE,
                     List.of(),
                     EtcdMessage.LEFTOVER_QUORUM.of(url),
-                    new Remedy.Recovery(EtcdMessage.LEFTOVER_QUORUM_REMEDY.of(witness.name())));
+                    new Remedy.Recovery(EtcdMessage.LEFTOVER_QUORUM_REMEDY.of(observer.name())));
         }
         if (!observation.hasQuorum()) {
             cause = cause.stopping(observation.hosts(), Component.values());
@@ -168,7 +168,7 @@ public final class LeftoverRepair implements Detector, Repair {
                                 entry.hexId(),
                                 entry.learner() ? 1 : 0,
                                 entry.name().isEmpty() ? 0 : 1),
-                        port.of(witness.name(), url)))
+                        port.of(observer.name(), url)))
                 .replacing(entry.name().isEmpty() ? "etcd-member-not-started" : "etcd-member-down");
     }
 
@@ -184,13 +184,13 @@ public final class LeftoverRepair implements Detector, Repair {
 
     @Override
     public void plan(List<Cause> causes, Observation observation, RepairDraft draft) {
-        ObservedHost witness = witness(observation).orElseThrow();
-        candidates(observation, witness).stream()
+        ObservedHost observer = reachableMember(observation).orElseThrow();
+        candidates(observation, observer).stream()
                 .filter(Candidate::isLeftover)
                 .map(Candidate::entry)
                 .forEach(entry -> draft.add(
                         REMOVE,
-                        List.of(witness.name()),
+                        List.of(observer.name()),
                         new Parameters(entry.hexId()),
                         entry.hexId(),
                         entry.peerUrls().getFirst(),

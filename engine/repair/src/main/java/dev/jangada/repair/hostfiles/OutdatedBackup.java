@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds what has happened since a backup that restoring the damaged files would undo. A deleted file shows nothing, so the host's other
- * files and the other hosts are witnesses too.
+ * files and the other hosts are evidence too.
  *
  * @param others the other hosts that have a backup
  */
@@ -82,7 +82,7 @@ record OutdatedBackup(Damage damage, List<ComparedHost> others) {
         // During an upgrade the hosts differ, so the others only count if this one has no manifest left.
         List<String> intact =
                 KUBERNETES_PODS.stream().filter(pod -> !restoresManifest(pod)).toList();
-        Stream<Versions> witnesses = intact.isEmpty()
+        Stream<Versions> evidence = intact.isEmpty()
                 ? others.stream().flatMap(other -> versions(other, Component.API_SERVER.program()))
                 : intact.stream().flatMap(pod -> versions(own(), pod));
         // An image that has never started is a typo. Another minor version that has run may have migrated the data.
@@ -99,7 +99,7 @@ record OutdatedBackup(Damage damage, List<ComparedHost> others) {
                         .flatMap(path -> version(own().savedText(path)))
                         .map(before -> new Versions(before, now)))
                 .filter(versions -> intact.isEmpty() && versions.isNewMinor());
-        return Stream.of(witnesses, started, kubelet)
+        return Stream.of(evidence, started, kubelet)
                 .flatMap(some -> some)
                 .filter(versions -> !versions.before().equals(versions.now()))
                 .findFirst()

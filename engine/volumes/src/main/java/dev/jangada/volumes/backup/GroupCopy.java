@@ -155,7 +155,7 @@ final class GroupCopy implements AutoCloseable {
         if (attempts.size() < step.size()) {
             return Optional.empty();
         }
-        try (var _ = run.turns().toPause(step.getFirst().name().namespace())) {
+        try (var _ = run.limits().toPause(step.getFirst().name().namespace())) {
             Instant time = run.clock().instant();
             return Optional.of(new Frozen(
                     GroupPause.run(step.stream()

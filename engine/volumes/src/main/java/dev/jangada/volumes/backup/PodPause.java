@@ -92,7 +92,7 @@ final class PodPause {
         try (var attempt = new PauseAttempt(run, member, copies, snapshotTime, OptionalInt.empty())) {
             List<Staged> staged;
             Instant time;
-            try (var _ = run.turns().toPause(member.name().namespace())) {
+            try (var _ = run.limits().toPause(member.name().namespace())) {
                 time = run.clock().instant();
                 staged = attempt.freeze();
             } finally {

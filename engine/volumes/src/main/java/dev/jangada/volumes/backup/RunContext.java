@@ -35,7 +35,7 @@ record RunContext(
         Duration timeout,
         Clock clock,
         VolumeListener listener,
-        Turns turns) {
+        ConcurrencyLimits limits) {
 
     SystemDirectories system() {
         return options.system();

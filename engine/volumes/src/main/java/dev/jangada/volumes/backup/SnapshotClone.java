@@ -36,7 +36,7 @@ final class SnapshotClone implements AutoCloseable {
     private static final Duration COPY_TIME_PER_GIB = Duration.ofSeconds(30);
 
     /** The snapshot controller retries, and reports even an update conflict as an error meanwhile. */
-    private static final Duration ERROR_PATIENCE = Duration.ofSeconds(20);
+    private static final Duration ERROR_TIMEOUT = Duration.ofSeconds(20);
 
     private final RunContext run;
     private final VolumeApi api;
@@ -95,7 +95,7 @@ final class SnapshotClone implements AutoCloseable {
             String error = snapshot.at("/status/error/message").asText("");
             if (error.isEmpty()) {
                 lastWithoutError = pauses.elapsed();
-            } else if (pauses.elapsed().minus(lastWithoutError).compareTo(ERROR_PATIENCE) > 0) {
+            } else if (pauses.elapsed().minus(lastWithoutError).compareTo(ERROR_TIMEOUT) > 0) {
                 throw failed(error);
             }
             if (pauses.isOver()) {

@@ -138,7 +138,7 @@ public final class VolumeBackupRun {
                             store.clock(),
                             listener,
                             // Jobs have limits of their own.
-                            new Turns(hosts.usesJobs() ? Integer.MAX_VALUE : hosts.parallel())),
+                            new ConcurrencyLimits(hosts.usesJobs() ? Integer.MAX_VALUE : hosts.parallel())),
                     store,
                     request.images());
             backups.storeInTime(plan, started.plus(request.timeout()));

@@ -288,7 +288,7 @@ final class VolumeCopy implements AutoCloseable {
             return;
         }
         try (mount;
-                var _ = run.turns().toRead(mount.path())) {
+                var _ = run.limits().toRead(mount.path())) {
             reading = new Reading(
                     read(mount, mount.check(), Optional.empty()),
                     mount.path(),
@@ -320,7 +320,7 @@ final class VolumeCopy implements AutoCloseable {
 
     private void readFilesOnce() {
         Mount mount = files();
-        try (var _ = run.turns().toRead(mount.path())) {
+        try (var _ = run.limits().toRead(mount.path())) {
             // Both take time, for which no hook should stop the application.
             var _ = writer();
             mount.path().host().mover().prepare();
@@ -347,7 +347,7 @@ final class VolumeCopy implements AutoCloseable {
     /** Returns an amended version of the current reading, without using it yet. */
     Reading amended(Amendment amendment) {
         Mount mount = files();
-        try (var _ = run.turns().toRead(mount.path())) {
+        try (var _ = run.limits().toRead(mount.path())) {
             CapturedTree tree = read(mount, () -> checkFiles(mount), Optional.of(amendment));
             Reading first = reading();
             CapturedTree merged = first.tree()

@@ -41,12 +41,12 @@ final class DataCheck {
                     + "|can't connect|server selection|out of memory|no space left| is full");
 
     /** How long a login is still tried after the probes have passed, or without probes, after the server has begun to listen. */
-    private static final Duration LOGIN_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(30);
 
     /** Images with an init process keep the name of their entry point for ever. */
-    private static final Duration ENTRY_POINT_PATIENCE = Duration.ofMinutes(2);
+    private static final Duration ENTRY_POINT_TIMEOUT = Duration.ofMinutes(2);
 
-    private static final Duration EXIT_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_OUTPUT_BYTES = 16 << 20;
     private static final int CHECK_ATTEMPTS = 3;
 
@@ -159,7 +159,7 @@ final class DataCheck {
         // While an entry point initializes the directory, a temporary server accepts logins.
         Backoff.Pauses pauses = DrillPod.pauses(limits.whole);
         while (!pod.isRunning()
-                || (pauses.elapsed().compareTo(ENTRY_POINT_PATIENCE) < 0
+                || (pauses.elapsed().compareTo(ENTRY_POINT_TIMEOUT) < 0
                         && run(container, IS_INITIALIZING).exit() == 0)
                 || !acceptsDump(dump, container, pauses)) {
             sleep(pauses);
@@ -234,7 +234,7 @@ final class DataCheck {
                 }
                 if (refusal.isEmpty()
                         || refusal.get().isLasting()
-                        || pauses.elapsed().compareTo(probedAt.plus(LOGIN_PATIENCE)) > 0) {
+                        || pauses.elapsed().compareTo(probedAt.plus(LOGIN_TIMEOUT)) > 0) {
                     awaitReady();
                     statements.unknown(
                             WorkloadMessage.ROWS_NOT_CHECKED, server.product(), Refusal.reason(output.result()));
@@ -335,7 +335,7 @@ final class DataCheck {
 
     /** A command fails if its container has just ended, and the status of the Pod tells why only a little later. */
     private void awaitExit() {
-        Backoff.Pauses pauses = DrillPod.pauses(EXIT_PATIENCE);
+        Backoff.Pauses pauses = DrillPod.pauses(EXIT_TIMEOUT);
         while (!pauses.isOver()) {
             var _ = pod.isRunning();
             pauses.sleep();

@@ -33,7 +33,7 @@ final class DrillPod {
     private static final Duration MIN_RUN_TIME = Duration.ofSeconds(10);
 
     /** The kubelet tries a pull again after 10 seconds, and again after 20 more. */
-    private static final Duration PULL_PATIENCE = Duration.ofSeconds(45);
+    private static final Duration PULL_TIMEOUT = Duration.ofSeconds(45);
 
     private static final Pattern PULL_FAILED = Pattern.compile("ErrImagePull|ImagePullBackOff");
     private static final Pattern CANNOT_START =
@@ -235,7 +235,7 @@ final class DrillPod {
         String reason = state(container).at("/waiting/reason").asText();
         String message = state(container).at("/waiting/message").asText();
         boolean isGone = IMAGE_GONE.matcher(message).find();
-        if (PULL_FAILED.matcher(reason).matches() && (isGone || hasLasted("pull " + name, PULL_PATIENCE))) {
+        if (PULL_FAILED.matcher(reason).matches() && (isGone || hasLasted("pull " + name, PULL_TIMEOUT))) {
             throw new Problem(
                     isGone ? ExitCode.CORRUPT : ExitCode.FAILED,
                     isGone ? WorkloadMessage.IMAGE_NOT_PULLED : WorkloadMessage.REGISTRY_NOT_REACHED,

@@ -201,7 +201,7 @@ public final class WorkloadDrill {
      *
      * @return the plan to try next
      */
-    private Optional<DrillPlan> start(DrillPlan plan, Duration limit, boolean isPatient, Statements statements) {
+    private Optional<DrillPlan> start(DrillPlan plan, Duration limit, boolean hasFullTimeout, Statements statements) {
         StoredWorkload workload = plan.workload();
         try (DrillNamespace copy = new DrillNamespace(context, plan, limit, statements)) {
             long begun = System.nanoTime();
@@ -211,7 +211,7 @@ public final class WorkloadDrill {
             Duration whole = Collections.max(List.of(MIN_START_LIMIT, took));
             Optional<Problem> whyNotStarted = plan.starts() ? Optional.empty() : workload.whyNotRun();
             try {
-                copy.start(new DataCheck.Limits(whole, isPatient ? whole : shortLimit(workload)))
+                copy.start(new DataCheck.Limits(whole, hasFullTimeout ? whole : shortLimit(workload)))
                         .ofFiles();
                 imagesWithoutPull.addAll(copy.imagesWithoutPull());
             } catch (Problem problem) {

@@ -80,7 +80,7 @@ public final class HelperPod implements AutoCloseable {
                         reason(api, spec.claims(), pod));
             }
             // After a drain, the application may return to the node that this Pod avoids.
-            requireNoRival();
+            requireNoCompetingPod();
             pauses.sleep();
         }
     }
@@ -106,10 +106,10 @@ public final class HelperPod implements AutoCloseable {
         pod = api.refresh(VolumeApi.POD, pod)
                 .filter(now -> !Pods.isFinished(now) && !VolumeApi.isTerminating(now))
                 .orElseThrow(this::ended);
-        requireNoRival();
+        requireNoCompetingPod();
     }
 
-    private void requireNoRival() {
+    private void requireNoCompetingPod() {
         for (JsonNode claim : spec.claims()) {
             if (isShared(claim)) {
                 continue;

@@ -73,7 +73,7 @@ class ContainersTest {
 
     private static final String NAMESPACE = "exec";
     private static final Container APP = new Container(NAMESPACE, "app", "main");
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String NUMBERS =
             IntStream.rangeClosed(1, 300_000).mapToObj(i -> i + "\n").collect(Collectors.joining());
 
@@ -133,7 +133,7 @@ class ContainersTest {
         KubesprayInventory inventory = KubesprayInventory.read(
                 lab.cluster().inventory(), home, TrustedWriters.ofThisUser(Map.of()), AnsibleVault.LOCKED, _ -> {});
         connector = new SshConnector(
-                new SshUser("root", home, Map.of()), SshPrompt.nobody(_ -> {}), Map.of(), Optional.empty(), PATIENCE);
+                new SshUser("root", home, Map.of()), SshPrompt.nobody(_ -> {}), Map.of(), Optional.empty(), TIMEOUT);
         host = connector.connect(inventory.hosts().getFirst());
     }
 
@@ -210,7 +210,7 @@ class ContainersTest {
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        Wait.until(PATIENCE, condition, () -> new IllegalStateException("not reached: " + what));
+        Wait.until(TIMEOUT, condition, () -> new IllegalStateException("not reached: " + what));
     }
 
     private Path through(TcpProxy proxy) throws IOException {
@@ -226,13 +226,13 @@ class ContainersTest {
     void reportsHowACommandEnded(boolean version4) {
         PodExec exec = version4 ? PodExec.of(cluster).onlyVersion4() : PodExec.of(cluster);
 
-        assertThat(exec.run(APP, List.of("test", "a &+%é\n", "=", "a &+%é\n"), PATIENCE)
+        assertThat(exec.run(APP, List.of("test", "a &+%é\n", "=", "a &+%é\n"), TIMEOUT)
                         .succeeded())
                 .isTrue();
-        ExecResult failed = exec.run(APP, List.of("sh", "-c", "seq 50000 >&2; sleep 1; exit 42"), PATIENCE);
+        ExecResult failed = exec.run(APP, List.of("sh", "-c", "seq 50000 >&2; sleep 1; exit 42"), TIMEOUT);
         assertThat(failed.exit()).hasValue(42);
         assertThat(failed.errors()).endsWith("49999 50000").hasSizeLessThanOrEqualTo(500);
-        ExecResult missing = exec.run(APP, List.of("missing"), PATIENCE);
+        ExecResult missing = exec.run(APP, List.of("missing"), TIMEOUT);
         assertThat(missing.exit()).isEmpty();
         assertThat(missing.errors()).contains("not found");
         assertThatThrownBy(() -> exec.run(APP, List.of("sleep", "1h"), Duration.ofSeconds(1)))
@@ -265,7 +265,7 @@ class ContainersTest {
         try (ChildJvm child = JavaCommand.of(Dumping.class)
                 .withOptions("-Xmx48m")
                 .start(lab.cluster().kubeconfig().toString())) {
-            assertThat(child.awaitEnd(PATIENCE).orFail()).isEqualToIgnoringNewLines("200000000");
+            assertThat(child.awaitEnd(TIMEOUT).orFail()).isEqualToIgnoringNewLines("200000000");
         }
     }
 
@@ -414,7 +414,7 @@ class ContainersTest {
         withHooks("sleep 1h", "", "1h", "");
         try (ChildJvm child =
                 JavaCommand.of(Hooking.class).start(lab.cluster().kubeconfig().toString(), journal.toString())) {
-            child.await(() -> !log().isEmpty(), PATIENCE);
+            child.await(() -> !log().isEmpty(), TIMEOUT);
             child.kill();
         }
         PendingHook pending = PendingHook.read(PendingHook.files(journal).getFirst());

@@ -45,7 +45,7 @@ final class DisturbedBackupTest {
     private static final String[] BACKUP = {
         "backup", "create", "--no-etcd", "--no-hosts", "--volumes", "-n", SHOP, "-ojson"
     };
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     /** Makes a large file take many minutes, so that a test can act during the read. */
     private static final String SLOW = "bandwidth: 20kB";
@@ -182,7 +182,7 @@ final class DisturbedBackupTest {
                                         || object.at("/status/phase").asText().equals(step))
                                 .anyMatch(object -> !earlier.contains(
                                         object.at("/metadata/uid").asText())),
-                        PATIENCE);
+                        TIMEOUT);
                 run.kill();
             }
             assertThat(leftovers()).as(step).isNotEmpty().noneMatch(earlier::contains);
@@ -193,7 +193,7 @@ final class DisturbedBackupTest {
 
         assertThat(leftovers()).isEmpty();
         Wait.until(
-                PATIENCE, () -> lab.csiDirectories().equals(storage), () -> new IllegalStateException(lab.diagnosis()));
+                TIMEOUT, () -> lab.csiDirectories().equals(storage), () -> new IllegalStateException(lab.diagnosis()));
     }
 
     @Test
@@ -201,9 +201,9 @@ final class DisturbedBackupTest {
         largeApp("app", "local-path");
         settings(SLOW);
         try (ChildJvm run = backups.start(BACKUP)) {
-            run.await(() -> hooks("app").size() == 1, PATIENCE);
+            run.await(() -> hooks("app").size() == 1, TIMEOUT);
             run.signal("INT");
-            CommandResult result = run.awaitEnd(PATIENCE);
+            CommandResult result = run.awaitEnd(TIMEOUT);
             assertThat(result.exit()).as(result.stderr()).isEqualTo(130);
             assertThat(volumes(result.stdout()).path("complete").asBoolean(true))
                     .isFalse();
@@ -211,7 +211,7 @@ final class DisturbedBackupTest {
         assertThat(hooks("app")).containsExactly("pre", "post");
 
         try (ChildJvm run = backups.start(BACKUP)) {
-            run.await(() -> hooks("app").size() == 3, PATIENCE);
+            run.await(() -> hooks("app").size() == 3, TIMEOUT);
             assertThat(backup(3).at("/failure/code").asText()).isEqualTo("volumes-busy");
             run.kill();
         }
@@ -224,7 +224,7 @@ final class DisturbedBackupTest {
                 .doesNotContain("post-hook-pending");
 
         try (ChildJvm run = backups.start(BACKUP)) {
-            run.await(() -> hooks("app").size() == 5, PATIENCE);
+            run.await(() -> hooks("app").size() == 5, TIMEOUT);
             run.kill();
         }
         settings("excludeClaims: [shop/app]");
@@ -238,15 +238,15 @@ final class DisturbedBackupTest {
         largeApp("app", "fake-csi");
         settings("snapshots: never, " + SLOW);
         try (ChildJvm run = backups.start(BACKUP)) {
-            run.await(() -> !hooks("app").isEmpty(), PATIENCE);
+            run.await(() -> !hooks("app").isEmpty(), TIMEOUT);
             lab.exec(SHOP, "app", "echo kept >/data/small");
             run.await(
-                    () -> lab.cluster().host("node1").run("pgrep", "-x", "tar").exit() == 0, PATIENCE);
+                    () -> lab.cluster().host("node1").run("pgrep", "-x", "tar").exit() == 0, TIMEOUT);
             // The first read has the file open and stays slow; the second one finds only the small file.
             lab.exec(SHOP, "app", "rm /data/large");
             lab.kubectl("delete", "pod", "app", "-n", SHOP);
 
-            CommandResult result = run.awaitEnd(PATIENCE);
+            CommandResult result = run.awaitEnd(TIMEOUT);
 
             assertThat(result.exit()).as(result.stderr() + result.stdout()).isZero();
             assertThat(fields(volumes(result.stdout()).path("stored"), "name", "consistency", "withHooks", "files"))
@@ -265,10 +265,10 @@ final class DisturbedBackupTest {
         lab.cluster().host("node1").shell("umount /var/lib/kubelet/pods/" + pod + "/volumes/kubernetes.io~csi/*/mount");
         settings("snapshots: never, " + SLOW);
         try (ChildJvm run = backups.start(BACKUP)) {
-            run.await(() -> !hooks("deleted").isEmpty(), PATIENCE);
+            run.await(() -> !hooks("deleted").isEmpty(), TIMEOUT);
             lab.kubectl("delete", "pod/deleted", "pvc/deleted", "-n", SHOP);
 
-            CommandResult result = run.awaitEnd(PATIENCE);
+            CommandResult result = run.awaitEnd(TIMEOUT);
 
             assertThat(result.exit()).as(result.stderr()).isEqualTo(3);
             JsonNode volumes = volumes(result.stdout());
@@ -367,10 +367,10 @@ final class DisturbedBackupTest {
                  "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "hostPath": {"path": "/srv/spare"}}}""");
         settings(SLOW);
         try (ChildJvm run = backups.start(BACKUP)) {
-            run.await(() -> !hooks("restored").isEmpty(), PATIENCE);
+            run.await(() -> !hooks("restored").isEmpty(), TIMEOUT);
             lab.kubectl("annotate", "pvc", "restored", "-n", SHOP, "jangada.dev/incomplete-data=1");
 
-            JsonNode volumes = volumes(run.awaitEnd(PATIENCE).stdout());
+            JsonNode volumes = volumes(run.awaitEnd(TIMEOUT).stdout());
 
             assertThat(fields(volumes.path("gaps"), "name", "code")).containsExactly("restored claim-being-restored");
             assertThat(fields(volumes.path("stored"), "name", "method", "code"))

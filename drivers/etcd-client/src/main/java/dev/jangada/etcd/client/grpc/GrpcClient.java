@@ -26,8 +26,8 @@ public final class GrpcClient implements AutoCloseable {
 
     private final Optional<SSLContext> tls;
     private final Function<URI, Optional<InetSocketAddress>> addresses;
-    private final Duration connectPatience;
-    private final Duration answerPatience;
+    private final Duration connectTimeout;
+    private final Duration answerTimeout;
     private final ConcurrentHashMap<URI, Queue<Http2Connection>> idle = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
@@ -37,18 +37,18 @@ public final class GrpcClient implements AutoCloseable {
      * @param tls the TLS context for {@code https} servers, which must also verify the host name in the server's
      *     certificate
      * @param addresses where to connect for a server; empty for the address that its name has
-     * @param connectPatience the timeout for connecting, and again for the TLS handshake
-     * @param answerPatience how long to wait for a response or its next part
+     * @param connectTimeout the timeout for connecting, and again for the TLS handshake
+     * @param answerTimeout how long to wait for a response or its next part
      */
     public GrpcClient(
             Optional<SSLContext> tls,
             Function<URI, Optional<InetSocketAddress>> addresses,
-            Duration connectPatience,
-            Duration answerPatience) {
+            Duration connectTimeout,
+            Duration answerTimeout) {
         this.tls = tls;
         this.addresses = addresses;
-        this.connectPatience = connectPatience;
-        this.answerPatience = answerPatience;
+        this.connectTimeout = connectTimeout;
+        this.answerTimeout = answerTimeout;
     }
 
     /**
@@ -62,11 +62,11 @@ public final class GrpcClient implements AutoCloseable {
      * @throws IOException if the connection fails or times out
      */
     public GrpcStream streamingCall(
-            URI server, String method, byte[] request, Map<String, String> metadata, AnswerTimeout patience)
+            URI server, String method, byte[] request, Map<String, String> metadata, AnswerTimeout timeout)
             throws IOException {
         Http2Connection connection =
-                Http2Connection.open(server, addresses.apply(server), tls, connectPatience, answerPatience);
-        return begin(connection, server, method, request, metadata, patience);
+                Http2Connection.open(server, addresses.apply(server), tls, connectTimeout, answerTimeout);
+        return begin(connection, server, method, request, metadata, timeout);
     }
 
     private GrpcStream begin(
@@ -75,7 +75,7 @@ public final class GrpcClient implements AutoCloseable {
             String method,
             byte[] request,
             Map<String, String> metadata,
-            AnswerTimeout patience)
+            AnswerTimeout timeout)
             throws IOException {
         byte[] framed = ByteBuffer.allocate(5 + request.length)
                 .put((byte) 0)
@@ -85,7 +85,7 @@ public final class GrpcClient implements AutoCloseable {
         try {
             connection.send(method, metadata, framed);
             var stream = new GrpcStream(connection, used -> done(server, used));
-            stream.begin(patience);
+            stream.begin(timeout);
             return stream;
         } catch (GrpcException e) {
             done(server, connection);
@@ -123,17 +123,17 @@ public final class GrpcClient implements AutoCloseable {
      * @throws IOException if the connection fails or times out
      */
     public byte[] unaryCall(
-            URI server, String method, byte[] request, Map<String, String> metadata, AnswerTimeout patience)
+            URI server, String method, byte[] request, Map<String, String> metadata, AnswerTimeout timeout)
             throws IOException {
         Http2Connection used = idle(server).poll();
         if (used != null) {
             try {
-                return answer(begin(used, server, method, request, metadata, patience));
+                return answer(begin(used, server, method, request, metadata, timeout));
             } catch (EOFException | SocketException _) {
                 // The idle connection was closed in the meantime.
             }
         }
-        return answer(streamingCall(server, method, request, metadata, patience));
+        return answer(streamingCall(server, method, request, metadata, timeout));
     }
 
     private static byte[] answer(GrpcStream asked) throws IOException {

@@ -36,19 +36,19 @@ public final class GrpcStream implements AutoCloseable {
     }
 
     /** Waits for the first message, which {@link #next} returns later. */
-    void begin(AnswerTimeout patience) throws IOException {
-        connection.patience(patience.usual());
+    void begin(AnswerTimeout limits) throws IOException {
+        connection.timeout(limits.usual());
         try {
             first = read();
         } catch (SocketTimeoutException e) {
-            Duration more = patience.longest().minus(patience.usual());
+            Duration more = limits.longest().minus(limits.usual());
             if (!more.isPositive()) {
                 throw e;
             }
-            patience.onLate().run();
-            connection.patience(more);
+            limits.onLate().run();
+            connection.timeout(more);
             first = read();
-            connection.patience(patience.usual());
+            connection.timeout(limits.usual());
         }
         begun = true;
     }
@@ -78,8 +78,8 @@ public final class GrpcStream implements AutoCloseable {
         if (begun) {
             return true;
         }
-        Duration usual = connection.patience();
-        connection.patience(timeout);
+        Duration usual = connection.timeout();
+        connection.timeout(timeout);
         try {
             first = read();
             begun = true;
@@ -87,7 +87,7 @@ public final class GrpcStream implements AutoCloseable {
         } catch (SocketTimeoutException _) {
             return false;
         } finally {
-            connection.patience(usual);
+            connection.timeout(usual);
         }
     }
 

@@ -64,7 +64,7 @@ final class Http2Connection implements AutoCloseable {
     private final String scheme;
     private final String authority;
     private final List<Header> headers = new ArrayList<>();
-    private Duration patience;
+    private Duration timeout;
     private int stream = -1;
 
     /**
@@ -77,9 +77,9 @@ final class Http2Connection implements AutoCloseable {
     private boolean ended = true;
     private boolean leaving;
 
-    private Http2Connection(Socket socket, URI server, Duration patience) throws IOException {
+    private Http2Connection(Socket socket, URI server, Duration timeout) throws IOException {
         this.socket = socket;
-        this.patience = patience;
+        this.timeout = timeout;
         this.in = new BufferedInputStream(socket.getInputStream(), READ_BYTES);
         this.out = new BufferedOutputStream(socket.getOutputStream());
         this.scheme = server.getScheme();
@@ -95,13 +95,13 @@ final class Http2Connection implements AutoCloseable {
             URI server,
             Optional<InetSocketAddress> way,
             Optional<SSLContext> tls,
-            Duration connectPatience,
-            Duration answerPatience)
+            Duration connectTimeout,
+            Duration answerTimeout)
             throws IOException {
-        Socket socket = Sockets.connect(server, way, tls, connectPatience);
+        Socket socket = Sockets.connect(server, way, tls, connectTimeout);
         try {
-            var connection = new Http2Connection(socket, server, answerPatience);
-            connection.patience(answerPatience);
+            var connection = new Http2Connection(socket, server, answerTimeout);
+            connection.timeout(answerTimeout);
             connection.greet();
             return connection;
         } catch (IOException | RuntimeException e) {
@@ -110,13 +110,13 @@ final class Http2Connection implements AutoCloseable {
         }
     }
 
-    Duration patience() {
-        return patience;
+    Duration timeout() {
+        return timeout;
     }
 
     /** Sets how long {@link #next} waits for more of the response. */
-    void patience(Duration changed) throws IOException {
-        patience = changed;
+    void timeout(Duration changed) throws IOException {
+        timeout = changed;
         socket.setSoTimeout((int) changed.toMillis());
     }
 
@@ -176,7 +176,7 @@ final class Http2Connection implements AutoCloseable {
             if (data != null) {
                 return data;
             }
-            if (!ended && System.nanoTime() - begun > patience.toNanos()) {
+            if (!ended && System.nanoTime() - begun > timeout.toNanos()) {
                 throw new SocketTimeoutException("Read timed out");
             }
         }

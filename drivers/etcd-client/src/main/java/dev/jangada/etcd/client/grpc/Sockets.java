@@ -20,10 +20,10 @@ final class Sockets {
      * Connects and, if needed, performs the TLS handshake.
      *
      * @param way where to connect, if not to the address that the server's name has
-     * @param patience the timeout for each of the two
+     * @param timeout the timeout for each of the two
      * @throws IOException if one of them fails, as thrown by the JDK
      */
-    static Socket connect(URI server, Optional<InetSocketAddress> way, Optional<SSLContext> tls, Duration patience)
+    static Socket connect(URI server, Optional<InetSocketAddress> way, Optional<SSLContext> tls, Duration timeout)
             throws IOException {
         // Parsed here, because Java's URI does not support host names with an underscore. IPv6 addresses are in
         // brackets.
@@ -39,8 +39,8 @@ final class Sockets {
         try {
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
-            socket.connect(address, (int) patience.toMillis());
-            socket.setSoTimeout((int) patience.toMillis());
+            socket.connect(address, (int) timeout.toMillis());
+            socket.setSoTimeout((int) timeout.toMillis());
             return server.getScheme().equals("https") ? secured(socket, host, port, tls.orElseThrow()) : socket;
         } catch (IOException | RuntimeException e) {
             socket.close();

@@ -177,15 +177,11 @@ class DamagedAnswerTest {
         return ask(server.getLocalPort(), Duration.ofSeconds(5));
     }
 
-    private static byte[] ask(int port, Duration patience) throws IOException {
+    private static byte[] ask(int port, Duration timeout) throws IOException {
         try (var client =
-                new GrpcClient(Optional.empty(), server -> Optional.empty(), Duration.ofSeconds(5), patience)) {
+                new GrpcClient(Optional.empty(), server -> Optional.empty(), Duration.ofSeconds(5), timeout)) {
             return client.unaryCall(
-                    URI.create("http://127.0.0.1:" + port),
-                    "/a.B/C",
-                    new byte[0],
-                    Map.of(),
-                    AnswerTimeout.of(patience));
+                    URI.create("http://127.0.0.1:" + port), "/a.B/C", new byte[0], Map.of(), AnswerTimeout.of(timeout));
         }
     }
 

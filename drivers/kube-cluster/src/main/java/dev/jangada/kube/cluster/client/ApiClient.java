@@ -120,7 +120,7 @@ public final class ApiClient implements AutoCloseable {
     }
 
     /** How long a request is retried. */
-    public Duration patience() {
+    public Duration timeout() {
         return timeouts.total();
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ApiRetriesTest {
 
     /** Half of the first wait is longer than a webhook is waited for, so this test does not wait. */
-    private static final Timeouts PATIENCE = new Timeouts(
+    private static final Timeouts TIMEOUT = new Timeouts(
             Duration.ofSeconds(1),
             Duration.ofSeconds(1),
             Duration.ofHours(1),
@@ -35,7 +35,7 @@ class ApiRetriesTest {
         assertThat(dead.storedVersion()).contains("v1");
         assertThat(failure("etcdserver: request timed out").storedVersion()).isEmpty();
         List<Problem> told = new ArrayList<>();
-        var retries = new ApiRetries(PATIENCE, new Reachability(told::add));
+        var retries = new ApiRetries(TIMEOUT, new Reachability(told::add));
         assertThat(retries.waitBeforeRetry(dead, new ApiProblems("c", "s", Optional.empty()).of(dead, "stars")))
                 .isFalse();
         assertThat(told).isEmpty();

@@ -56,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledRestoreTest {
 
     private static final int OBJECTS = 300;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Otherwise, the workloads whose storage the source cluster uses would stay stopped. */
     private static final RestoreOptions FORCED = RestoreOptions.DEFAULT.and(RestoreFlag.FORCE);
@@ -191,12 +191,12 @@ class KilledRestoreTest {
                         plan.file().toString(),
                         from.kubeconfig().toString(),
                         proxy.kubeconfig().toString())) {
-            child.await(() -> reached.getCount() == 0, PATIENCE);
+            child.await(() -> reached.getCount() == 0, TIMEOUT);
             child.kill();
         }
         proxy.heal();
         // What was under way reaches the server all the same; the server does not know that nobody waits any more.
-        Wait.until(PATIENCE, () -> !proxy.hasWritesInProgress(), () -> new LabException("writes are still under way"));
+        Wait.until(TIMEOUT, () -> !proxy.hasWritesInProgress(), () -> new LabException("writes are still under way"));
     }
 
     /** The uids of what is there of a plan's objects. */
@@ -239,7 +239,7 @@ class KilledRestoreTest {
 
     /** What was deleted goes when the controllers have finished with it. */
     private void settlesTo(Map<String, String> before, String what) {
-        Wait.until(PATIENCE, () -> isSettledTo(before), () -> {
+        Wait.until(TIMEOUT, () -> isSettledTo(before), () -> {
             var now = Listing.withUids(to);
             var more = new java.util.TreeMap<>(now);
             more.keySet().removeAll(before.keySet());

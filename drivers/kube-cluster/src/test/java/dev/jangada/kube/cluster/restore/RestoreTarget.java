@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 @SuppressWarnings("NullAway.Init") // subclasses call use() before all tests
 abstract class RestoreTarget {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     ControlPlane cluster;
     Api api;
@@ -69,7 +69,7 @@ abstract class RestoreTarget {
     }
 
     static void until(BooleanSupplier condition, String what) {
-        Wait.until(PATIENCE, condition, () -> new LabException("not in " + PATIENCE + ": " + what));
+        Wait.until(TIMEOUT, condition, () -> new LabException("not in " + TIMEOUT + ": " + what));
     }
 
     static PlanEntry entry(Plan plan, String name) {

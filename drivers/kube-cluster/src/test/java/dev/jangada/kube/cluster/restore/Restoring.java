@@ -71,9 +71,9 @@ final class Restoring {
     }
 
     /** Does not wait longer than this for a side that is in trouble. */
-    Plan plan(ObjectSource source, ControlPlane target, RestoreOptions options, Duration patience) {
+    Plan plan(ObjectSource source, ControlPlane target, RestoreOptions options, Duration timeout) {
         try (LiveSource live = LiveCluster.open(
-                new KubeconfigContext(Optional.of(target.kubeconfig()), Optional.empty(), "live"), patience)) {
+                new KubeconfigContext(Optional.of(target.kubeconfig()), Optional.empty(), "live"), timeout)) {
             return plan(source, live, options, Transform.NONE);
         }
     }
@@ -90,9 +90,9 @@ final class Restoring {
         return apply(plan, source, target, Transform.NONE);
     }
 
-    RestoreReport apply(Plan plan, ObjectSource source, Path target, Duration patience) {
+    RestoreReport apply(Plan plan, ObjectSource source, Path target, Duration timeout) {
         try (LiveSource live =
-                LiveCluster.open(new KubeconfigContext(Optional.of(target), Optional.empty(), "live"), patience)) {
+                LiveCluster.open(new KubeconfigContext(Optional.of(target), Optional.empty(), "live"), timeout)) {
             return apply(plan, source, live, Transform.NONE);
         }
     }

@@ -70,7 +70,7 @@ import org.jspecify.annotations.Nullable;
 public final class Applier {
 
     /** How long all new kinds together may take until the server serves them. */
-    private static final Duration NEW_KINDS_PATIENCE = Duration.ofMinutes(2);
+    private static final Duration NEW_KINDS_TIMEOUT = Duration.ofMinutes(2);
 
     /** Up to this number, objects are read from the source one by one; for more the whole kind is read. */
     private static final int FEW = 20;
@@ -99,7 +99,7 @@ public final class Applier {
     private final Converter converter;
     private final Transform transform;
     private final FingerprintKey key;
-    private final Duration volumePatience;
+    private final Duration volumeTimeout;
     private final RestoreListener listener;
 
     /**
@@ -107,7 +107,7 @@ public final class Applier {
      *
      * @param source the source that the plan was made from
      * @param target the cluster that the plan is for
-     * @param volumePatience how long to wait until the next volume is bound, when everything else is restored
+     * @param volumeTimeout how long to wait until the next volume is bound, when everything else is restored
      */
     public Applier(
             Plan plan,
@@ -117,7 +117,7 @@ public final class Applier {
             Converter converter,
             Transform transform,
             FingerprintKey key,
-            Duration volumePatience,
+            Duration volumeTimeout,
             RestoreListener listener) {
         this.plan = plan;
         this.folder = folder;
@@ -126,7 +126,7 @@ public final class Applier {
         this.converter = converter;
         this.transform = transform;
         this.key = key;
-        this.volumePatience = volumePatience;
+        this.volumeTimeout = volumeTimeout;
         this.listener = listener;
     }
 
@@ -152,8 +152,8 @@ public final class Applier {
         var requests = new Requests(target.client(), throttle);
         try (FileChannel _ = folder.state().lock();
                 JournalWriter journal = JournalWriter.begin(folder.journal(), target::now, listener);
-                var volumes = new VolumeBinder(target, requests, throttle, listener::onWait, volumePatience)) {
-            var data = new DataRun(folder.id(), target, requests, access, journal, listener, volumePatience);
+                var volumes = new VolumeBinder(target, requests, throttle, listener::onWait, volumeTimeout)) {
+            var data = new DataRun(folder.id(), target, requests, access, journal, listener, volumeTimeout);
             new Run(journal, objectApplier(journal, requests), throttle, volumes, data).run();
             journal.writeEnd();
         } catch (IOException e) {
@@ -217,7 +217,7 @@ public final class Applier {
         private final VolumeBinder volumes;
         private final DataRun data;
         private final VolumeFiller filler;
-        private final NewKindWait newKinds = new NewKindWait(target, NEW_KINDS_PATIENCE);
+        private final NewKindWait newKinds = new NewKindWait(target, NEW_KINDS_TIMEOUT);
         private final RestoreOrder order = new RestoreOrder(plan.header().webhookConvertedKinds());
         private final List<PlanBlock> withOwnersLater = new ArrayList<>();
         private final List<PlanBlock> withDeletions = new ArrayList<>();

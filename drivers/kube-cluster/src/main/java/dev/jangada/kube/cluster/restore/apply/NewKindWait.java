@@ -18,18 +18,18 @@ import java.util.Set;
 final class NewKindWait {
 
     private final RestoreTarget target;
-    private final Duration patience;
+    private final Duration timeout;
     private final Set<String> definitions = new HashSet<>();
     private Optional<Instant> end = Optional.empty();
 
     /**
      * Waits for kinds of one target.
      *
-     * @param patience how long all new kinds together may take
+     * @param timeout how long all new kinds together may take
      */
-    NewKindWait(RestoreTarget target, Duration patience) {
+    NewKindWait(RestoreTarget target, Duration timeout) {
         this.target = target;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Adds a definition that is restored, by its name. */
@@ -51,7 +51,7 @@ final class NewKindWait {
         if (!definitions.contains(definition)) {
             return false;
         }
-        Instant until = end.orElseGet(() -> Instant.now().plus(patience));
+        Instant until = end.orElseGet(() -> Instant.now().plus(timeout));
         end = Optional.of(until);
         Backoff.Pauses pauses = RestoreTarget.POLLING.start();
         while (!target.discover(kind)) {

@@ -39,7 +39,7 @@ final class ObjectDeleter {
     private static final int MAX_ATTEMPTS = 8;
 
     /** How long the objects in a namespace may take to disappear; finalizers and the garbage collector need some time. */
-    private static final Duration CONTENT_PATIENCE = Duration.ofSeconds(60);
+    private static final Duration CONTENT_TIMEOUT = Duration.ofSeconds(60);
 
     private final RestoreTarget target;
     private final Requests requests;
@@ -188,9 +188,9 @@ final class ObjectDeleter {
     }
 
     private Optional<ObjectKey> remaining(List<ResourceKind> kinds, Selection selection) {
-        Duration patience = target.client().patience();
+        Duration timeout = target.client().timeout();
         Backoff.Pauses pauses = RestoreTarget.POLLING
-                .withLimit(patience.compareTo(CONTENT_PATIENCE) < 0 ? patience : CONTENT_PATIENCE)
+                .withLimit(timeout.compareTo(CONTENT_TIMEOUT) < 0 ? timeout : CONTENT_TIMEOUT)
                 .start();
         while (true) {
             // What the cluster creates by itself does not count. Owners are remembered, so each check has its own

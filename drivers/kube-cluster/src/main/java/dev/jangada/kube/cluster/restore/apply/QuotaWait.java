@@ -82,7 +82,7 @@ final class QuotaWait {
         var quota =
                 new ObjectKey(QUOTA, namespace, Refusal.uncountedQuota(failure).orElse(""));
         Waiting waiting = waits.computeIfAbsent(quota, _ -> new Waiting());
-        if (System.nanoTime() - waiting.since > target.client().patience().toNanos()) {
+        if (System.nanoTime() - waiting.since > target.client().timeout().toNanos()) {
             return Optional.of(Reason.of(RestoreMessage.QUOTA_NOT_COUNTED, quota.name()));
         }
         if (waiting.isDue()) {

@@ -51,7 +51,7 @@ public final class TerminationWait {
             String now = blockerOf(live.get());
             if (unchangedUntil.equals(Instant.MAX) || !now.equals(blocker)) {
                 blocker = now;
-                unchangedUntil = Instant.now().plus(target.client().patience());
+                unchangedUntil = Instant.now().plus(target.client().timeout());
                 if (!blocker.isEmpty()) {
                     listener.accept(Reason.of(
                             RestoreMessage.AWAITING_DELETION, live.get().key().toString(), blocker));

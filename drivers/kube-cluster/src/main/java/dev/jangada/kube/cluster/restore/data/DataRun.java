@@ -47,7 +47,7 @@ public final class DataRun {
     final TargetObjects objects;
     final JournalWriter journal;
     final RestoreListener listener;
-    final Duration patience;
+    final Duration timeout;
     final WantedPvcs wanted;
     private final Optional<VolumeAccess> access;
     private final AtomicLong expectedBytes = new AtomicLong();
@@ -58,7 +58,7 @@ public final class DataRun {
      *
      * @param id the ID of the restore
      * @param access empty if the plan writes no files
-     * @param patience how long to wait until the next helper Pod runs
+     * @param timeout how long to wait until the next helper Pod runs
      */
     public DataRun(
             String id,
@@ -67,14 +67,14 @@ public final class DataRun {
             Optional<VolumeAccess> access,
             JournalWriter journal,
             RestoreListener listener,
-            Duration patience) {
+            Duration timeout) {
         this.id = id;
         this.objects = new TargetObjects(target, requests);
         this.wanted = new WantedPvcs(target.source());
         this.access = access;
         this.journal = journal;
         this.listener = listener;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Creates a helper Pod for some PVCs, in place of those that earlier runs have left. */

@@ -57,7 +57,7 @@ final class MountProbes {
         pvc.withObjectProperty("metadata").put("uid", uid);
         Optional<DataFailure> failure = Optional.empty();
         ObjectKey helper = run.startHelper(List.of(KubeObject.of(pvc)), placement, "");
-        Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(run.patience).start();
+        Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(run.timeout).start();
         while (failure.isEmpty() && run.running(helper).isEmpty()) {
             if (pauses.isOver()) {
                 failure = Optional.of(new DataFailure(

@@ -159,7 +159,7 @@ public final class VolumeFiller {
     public Set<ObjectKey> tryToProvision() {
         if (!hasTriedToProvision && !unprovisioned.isEmpty()) {
             hasTriedToProvision = true;
-            provision(Collections.min(List.of(FIRST_PROVISIONING, run.patience)), /* isLastTry= */ false);
+            provision(Collections.min(List.of(FIRST_PROVISIONING, run.timeout)), /* isLastTry= */ false);
         }
         return Set.copyOf(notProvisioned);
     }
@@ -170,17 +170,17 @@ public final class VolumeFiller {
      * @return the PVCs that have no volume, whose workloads must not be written
      */
     public Set<ObjectKey> provision() {
-        provision(run.patience, /* isLastTry= */ true);
+        provision(run.timeout, /* isLastTry= */ true);
         return Set.copyOf(notProvisioned);
     }
 
-    private void provision(Duration patience, boolean isLastTry) {
+    private void provision(Duration timeout, boolean isLastTry) {
         var waiting = new LinkedHashMap<Group, List<Claim>>();
         unprovisioned.forEach(group -> waiting.put(group, group.pending()));
         waiting.values().forEach(claims -> claims.forEach(claim -> notProvisioned.add(claim.key())));
         waiting.forEach((group, claims) ->
                 attempt(group, () -> group.helper = real.begin(claims, group.placement, formerNode(group))));
-        Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(patience).start();
+        Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(timeout).start();
         if (isLastTry && !waiting.isEmpty()) {
             run.listener.onWait(Reason.of(RestoreMessage.AWAITING_PROVISIONERS, Integer.toString(waiting.size())));
         }
@@ -385,7 +385,7 @@ public final class VolumeFiller {
                 }
                 // A helper Pod may wait for the place of one that is still needed.
                 Duration idle = workers.idleTime();
-                if (idle.compareTo(run.patience) > 0) {
+                if (idle.compareTo(run.timeout) > 0) {
                     mounting.forEach(group -> attempt(group, () -> {
                         throw notMounted(group);
                     }));

@@ -427,7 +427,7 @@ final class VolumeOverwriter {
     private KubeObject mount() {
         List<String> pvcs = List.of(key.name());
         ObjectKey helper = ownHelper.usableOn(node).orElseGet(this::startHelper);
-        Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(run.patience).start();
+        Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(run.timeout).start();
         while (true) {
             Optional<KubeObject> running = run.running(helper);
             if (running.isPresent()) {

@@ -216,12 +216,12 @@ public final class VolumeReplacer {
             run.listener.onWait(Reason.of(
                     RestoreMessage.AWAITING_OLD_VOLUMES,
                     Integer.toString(helpers.size()),
-                    Long.toString(run.patience.toSeconds())));
+                    Long.toString(run.timeout.toSeconds())));
         }
         Backoff.Pauses pauses = RestoreTarget.POLLING.start();
         try (HostWorkers workers = run.workers()) {
             // Storage that is still bringing back volumes may bring back more.
-            while (!helpers.isEmpty() && workers.idleTime().compareTo(run.patience) < 0) {
+            while (!helpers.isEmpty() && workers.idleTime().compareTo(run.timeout) < 0) {
                 workers.runFor(pauses.next());
                 forEach(
                         helpers.keySet(),

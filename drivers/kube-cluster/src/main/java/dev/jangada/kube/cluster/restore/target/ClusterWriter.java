@@ -39,7 +39,7 @@ public final class ClusterWriter {
         String path = ResourcePath.collection(kind, object.namespace()) + Requests.QUERY;
         ApiRequest request = ApiRequest.of("POST", path, ApiClient.JSON, object.json());
         Backoff.Pauses pauses =
-                RestoreTarget.POLLING.withLimit(live.client().patience()).start();
+                RestoreTarget.POLLING.withLimit(live.client().timeout()).start();
         while (true) {
             try {
                 return requests.sendNonIdempotent(request, () -> live.get(kind, object.namespace(), object.name()))

@@ -29,7 +29,7 @@ public final class Requests {
     public static final String QUERY = "?fieldManager=" + FIELD_MANAGER;
 
     /** A webhook that is down fails all objects, and restoring more of them does not bring it up. */
-    private static final Duration WEBHOOK_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration WEBHOOK_TIMEOUT = Duration.ofSeconds(3);
 
     private final ApiClient client;
     private final Throttle throttle;
@@ -81,7 +81,7 @@ public final class Requests {
 
     private Accepted send(ApiRequest request, LostResponseCheck check) throws ApiStatusException {
         ApiRetries retries = client.retries();
-        ApiRetries webhookRetries = client.retries(WEBHOOK_PATIENCE);
+        ApiRetries webhookRetries = client.retries(WEBHOOK_TIMEOUT);
         boolean mayBeDone = false;
         while (true) {
             try (ApiResponse response = client.send(request)) {

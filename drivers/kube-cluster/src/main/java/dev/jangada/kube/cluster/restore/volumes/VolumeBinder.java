@@ -51,7 +51,7 @@ public final class VolumeBinder implements AutoCloseable {
     private final Requests requests;
     private final Throttle throttle;
     private final Consumer<Reason> listener;
-    private final Duration patience;
+    private final Duration timeout;
     /** Names of volumes that are not bound yet, with the numbers of their entries. */
     private final Map<String, Integer> unbound = new ConcurrentHashMap<>();
 
@@ -64,15 +64,15 @@ public final class VolumeBinder implements AutoCloseable {
      * A binder without volumes.
      *
      * @param listener receives how many volumes the restore waits for at its end
-     * @param patience how long it waits for the next volume to be bound, when everything else is restored
+     * @param timeout how long it waits for the next volume to be bound, when everything else is restored
      */
     public VolumeBinder(
-            RestoreTarget target, Requests requests, Throttle throttle, Consumer<Reason> listener, Duration patience) {
+            RestoreTarget target, Requests requests, Throttle throttle, Consumer<Reason> listener, Duration timeout) {
         this.target = target;
         this.requests = requests;
         this.throttle = throttle;
         this.listener = listener;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /**
@@ -124,7 +124,7 @@ public final class VolumeBinder implements AutoCloseable {
             while (true) {
                 boolean last = allWritten.getCount() == 0;
                 long began = System.nanoTime();
-                boolean overdue = last && began - progressed >= patience.toNanos();
+                boolean overdue = last && began - progressed >= timeout.toNanos();
                 if (completeBound(last)) {
                     progressed = System.nanoTime();
                 } else if (!last) {

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /** Keeps the volumes of one run from disturbing the applications together. Thread-safe. */
-final class Turns {
+final class ConcurrencyLimits {
 
     private final Map<String, Semaphore> nodes = new ConcurrentHashMap<>();
     private final Map<String, Semaphore> namespaces = new ConcurrentHashMap<>();
@@ -15,12 +15,12 @@ final class Turns {
     private final Semaphore reads;
 
     /** @param reads how many volumes may be read at once, which limits the memory */
-    Turns(int reads) {
+    ConcurrencyLimits(int reads) {
         this.reads = new Semaphore(reads, true);
     }
 
     /** The right to read or pause. */
-    interface Turn extends AutoCloseable {
+    interface Permit extends AutoCloseable {
         @Override
         void close();
     }
@@ -30,10 +30,10 @@ final class Turns {
      *
      * @throws CancellationException if the thread is interrupted
      */
-    Turn toRead(VolumePath path) {
-        Turn node = take(nodes, path.host().node());
+    Permit toRead(VolumePath path) {
+        Permit node = take(nodes, path.host().node());
         try {
-            Turn read = take(reads);
+            Permit read = take(reads);
             return () -> {
                 read.close();
                 node.close();
@@ -49,21 +49,21 @@ final class Turns {
      *
      * @throws CancellationException if the thread is interrupted
      */
-    Turn toPause(String namespace) {
+    Permit toPause(String namespace) {
         return take(namespaces, namespace);
     }
 
-    private static Turn take(Map<String, Semaphore> all, String name) {
+    private static Permit take(Map<String, Semaphore> all, String name) {
         return take(all.computeIfAbsent(name, _ -> new Semaphore(1, true)));
     }
 
-    private static Turn take(Semaphore turn) {
+    private static Permit take(Semaphore semaphore) {
         try {
-            turn.acquire();
+            semaphore.acquire();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted while waiting for a turn");
+            throw new CancellationException("interrupted while waiting for a permit");
         }
-        return turn::release;
+        return semaphore::release;
     }
 }

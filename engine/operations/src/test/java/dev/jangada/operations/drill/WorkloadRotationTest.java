@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which workloads drills take, and what their results mean. */
 @Tag("gate")
 @Tag("drills")
-class WorkloadTurnsTest {
+class WorkloadRotationTest {
 
     private static final Instant START = Instant.parse("2026-01-05T04:30:00Z");
     private static final List<String> ALL =

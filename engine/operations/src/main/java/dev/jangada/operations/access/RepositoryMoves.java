@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * Remembers the backups in the repository that the settings name, and in each of their copies. When they name another one, or another one is at their location, what stayed
  * behind is added to its record, and so counts as vanished. See "Moves" in {@code docs/design/record-of-snapshots.md}.
  */
-final class MoveWitness {
+final class RepositoryMoves {
 
     private static final String MARKER_SUFFIX = ".current";
 
@@ -48,7 +48,7 @@ final class MoveWitness {
     private Optional<KnownBackups> known = Optional.empty();
     private boolean isMarked;
 
-    private MoveWitness(
+    private RepositoryMoves(
             UserSetup user,
             Repository repository,
             LocalRecord local,
@@ -83,7 +83,7 @@ final class MoveWitness {
                     .map(CopySettings::name)
                     .findFirst();
             if (settings.isPresent() && local.isPresent() && (isFirst || copy.isPresent())) {
-                new MoveWitness(user, repository, local.get(), records, settings.get(), copy).follow();
+                new RepositoryMoves(user, repository, local.get(), records, settings.get(), copy).follow();
             }
         } catch (Problem | IOException comparedByTheNextCommand) {
             return;
@@ -240,7 +240,7 @@ final class MoveWitness {
     /** The markers of this cluster, for any settings. */
     private List<Path> markers(List<Path> directories) {
         return directories.stream()
-                .flatMap(MoveWitness::children)
+                .flatMap(RepositoryMoves::children)
                 .filter(file -> {
                     String name = String.valueOf(file.getFileName());
                     return name.startsWith(prefix) && name.endsWith(MARKER_SUFFIX);
@@ -266,7 +266,7 @@ final class MoveWitness {
 
     /** One for each repository at each location. */
     private List<Path> directories() {
-        return children(records).flatMap(MoveWitness::children).toList();
+        return children(records).flatMap(RepositoryMoves::children).toList();
     }
 
     private static Stream<Path> children(Path directory) {

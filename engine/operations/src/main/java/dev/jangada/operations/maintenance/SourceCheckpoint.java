@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * Lets a copy remember how far the record of its source had come. A Pod without a state directory has nothing else to show that the source
  * was set back. Failures are ignored, because the copy must be updated even so.
  */
-record SourceWitness(Repository source, Repository copy) {
+record SourceCheckpoint(Repository source, Repository copy) {
 
     private static final String FILE = "source.json";
 
