@@ -7,12 +7,10 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.CredentialsFile;
 import dev.jangada.repository.messages.RepositoryMessage;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,19 +56,10 @@ record AwsProfiles(ProfileFile file) {
 
     private static ProfileFile read(Path file, ProfileFile.Type type) {
         try {
-            // The SDK has no limit on the size.
-            var _ = UserText.read(file, 1 << 20, ExitCode.FAILED);
-            return ProfileFile.builder().content(file).type(type).build();
-        } catch (IOException | UncheckedIOException e) {
-            throw new Problem(
-                    e,
-                    ExitCode.FAILED,
-                    RepositoryMessage.AWS_FILE_UNREADABLE,
-                    file,
-                    FileFailure.reason(
-                            e instanceof UncheckedIOException unchecked
-                                    ? Objects.requireNonNull(unchecked.getCause())
-                                    : e));
+            String text = UserText.read(file, 1 << 20, ExitCode.FAILED);
+            return ProfileFile.builder().content(text).type(type).build();
+        } catch (IOException e) {
+            throw new Problem(e, ExitCode.FAILED, RepositoryMessage.AWS_FILE_UNREADABLE, file, FileFailure.reason(e));
         } catch (IllegalArgumentException e) {
             // The SDK's message may contain a misplaced secret.
             Matcher line = LINE.matcher(String.valueOf(e.getMessage()));

@@ -100,10 +100,14 @@ class AwsProfilesTest {
     }
 
     @Test
-    void filesAreReadWithEitherLineEnding() throws IOException {
-        for (String text :
-                List.of(FILE, FILE.replace("\n", "\r\n"), "[other]\ns3 =\n  addressing_style = path\n" + FILE)) {
-            Files.writeString(folder.resolve("credentials"), text);
+    void filesAreReadAsPeopleSaveThem() throws IOException {
+        for (byte[] bytes : List.of(
+                FILE.getBytes(StandardCharsets.UTF_8),
+                FILE.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8),
+                ("\uFEFF" + FILE).getBytes(StandardCharsets.UTF_8),
+                ("\uFEFF" + FILE).getBytes(StandardCharsets.UTF_16LE),
+                ("[other]\ns3 =\n  addressing_style = path\n" + FILE).getBytes(StandardCharsets.UTF_8))) {
+            Files.write(folder.resolve("credentials"), bytes);
             AwsCredentials credentials = atPrivateServer();
             assertThat(credentials.accessKeyId()).isEqualTo("AKIAEXAMPLE");
             assertThat(credentials.secretAccessKey()).isEqualTo("abc");
@@ -111,16 +115,14 @@ class AwsProfilesTest {
     }
 
     @Test
-    void aByteOrderMarkAndIndentationAreRefusedWithTheirCause() throws IOException {
+    void indentationIsRefusedWithItsCause() throws IOException {
         for (byte[] bytes : List.of(
-                ("\uFEFF" + FILE).getBytes(StandardCharsets.UTF_8),
-                ("\uFEFF" + FILE).getBytes(StandardCharsets.UTF_16LE),
                 FILE.replace("aws", "  aws").getBytes(StandardCharsets.UTF_8),
                 ("  # mine\n " + FILE.replace("aws", "\taws")).getBytes(StandardCharsets.UTF_8))) {
             Path file = Files.write(folder.resolve("credentials"), bytes);
             assertThatThrownBy(AwsProfiles::read)
                     .isInstanceOf(Problem.class)
-                    .hasMessageContainingAll(file.toString(), "indentation", "UTF-8 without a byte order mark");
+                    .hasMessageContainingAll(file.toString(), "indentation");
         }
     }
 
