@@ -91,10 +91,10 @@ public final class LostData implements Detector {
         Cause cause = Cause.of(
                         EMPTY_CLUSTER,
                         names,
-                        OutageMessage.EMPTY_CLUSTER.about(names),
+                        HostMessages.about(OutageMessage.EMPTY_CLUSTER, names),
                         new Remedy.Recovery(
                                 (hasData ? OutageMessage.EMPTY_CLUSTER_REMEDY : OutageMessage.DATA_LOST_REMEDY).of()))
-                .withEvidence(List.of(OutageMessage.NO_KUBEADM_OBJECTS.about(names)))
+                .withEvidence(List.of(HostMessages.about(OutageMessage.NO_KUBEADM_OBJECTS, names)))
                 .withEvidence(states(observation, others));
         return Optional.of(ofWholeCluster(cause, observation).replacing(SPLIT_FINDINGS));
     }
@@ -186,8 +186,8 @@ public final class LostData implements Detector {
         return Optional.of(Cause.of(
                         "member-lost",
                         names,
-                        OutageMessage.MEMBER_LOST.about(names),
-                        new Remedy.Recovery(OutageMessage.MEMBER_LOST_REMEDY.about(names)))
+                        HostMessages.about(OutageMessage.MEMBER_LOST, names),
+                        new Remedy.Recovery(HostMessages.about(OutageMessage.MEMBER_LOST_REMEDY, names)))
                 .withEvidence(states(observation, lost))
                 .stopping(Component.values())
                 .replacing("host-not-a-member", "etcd-outsider"));

@@ -76,13 +76,14 @@ public final class StoppedServices implements Detector {
                 ? Cause.of(
                         CODE,
                         hosts,
-                        OutageMessage.STOPPED.about(hosts, listed, names.size()),
-                        new Remedy.Repair(CODE, OutageMessage.STOPPED_REMEDY.about(hosts, listed)))
+                        HostMessages.about(OutageMessage.STOPPED, hosts, listed, names.size()),
+                        new Remedy.Repair(CODE, HostMessages.about(OutageMessage.STOPPED_REMEDY, hosts, listed)))
                 : Cause.of(
                         "service-disabled",
                         hosts,
-                        OutageMessage.DISABLED.about(hosts, listed, names.size()),
-                        new Remedy.Manual(OutageMessage.DISABLED_REMEDY.about(hosts, String.join(" ", names))));
+                        HostMessages.about(OutageMessage.DISABLED, hosts, listed, names.size()),
+                        new Remedy.Manual(
+                                HostMessages.about(OutageMessage.DISABLED_REMEDY, hosts, String.join(" ", names))));
         for (Map.Entry<ObservedHost, List<HostService>> entry : found.entrySet()) {
             ObservedHost host = entry.getKey();
             for (HostService service : entry.getValue()) {

@@ -151,7 +151,7 @@ public final class UnknownFailures implements Detector {
                 ? new Remedy.Recovery(OutageMessage.UNKNOWN_ETCD_REMEDY.of())
                 : new Remedy.Manual(OutageMessage.UNKNOWN_REMEDY.of(
                         hosts.getFirst(), isPod ? Component.KUBELET.program() : program));
-        Cause cause = Cause.of(CODE, hosts, OutageMessage.UNKNOWN.about(hosts, program), remedy)
+        Cause cause = Cause.of(CODE, hosts, HostMessages.about(OutageMessage.UNKNOWN, hosts, program), remedy)
                 .withEvidence(same.stream().map(Failure::evidence).toList());
         for (Failure failure : same) {
             cause = cause.stopping(failure.host(), failure.stopped().toArray(Component[]::new));

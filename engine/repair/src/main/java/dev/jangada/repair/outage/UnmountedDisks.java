@@ -39,9 +39,9 @@ public final class UnmountedDisks implements Detector {
         return Cause.of(
                         CODE,
                         hosts,
-                        OutageMessage.UNMOUNTED.about(hosts),
-                        new Remedy.Manual(OutageMessage.UNMOUNTED_REMEDY.about(hosts, mount)))
-                .withEvidence(List.of(OutageMessage.UNMOUNTED_FSTAB.about(hosts, mount)))
+                        HostMessages.about(OutageMessage.UNMOUNTED, hosts),
+                        new Remedy.Manual(HostMessages.about(OutageMessage.UNMOUNTED_REMEDY, hosts, mount)))
+                .withEvidence(List.of(HostMessages.about(OutageMessage.UNMOUNTED_FSTAB, hosts, mount)))
                 .stopping(Component.ETCD, Component.API_SERVER);
     }
 }

@@ -45,12 +45,12 @@ public final class UnreachableHosts implements Detector {
                 ? Cause.of(
                         Cause.NO_RESPONSE,
                         names,
-                        OutageMessage.NO_RESPONSE.about(names),
+                        HostMessages.about(OutageMessage.NO_RESPONSE, names),
                         new Remedy.Manual(OutageMessage.NO_RESPONSE_REMEDY.of()))
                 : Cause.of(
                         CODE,
                         names,
-                        OutageMessage.UNREACHABLE.about(names),
+                        HostMessages.about(OutageMessage.UNREACHABLE, names),
                         new Remedy.Manual(advice(observation, silent)));
         return cause.withEvidence(silent.stream()
                         .map(host -> host.problem().orElseThrow().localized())

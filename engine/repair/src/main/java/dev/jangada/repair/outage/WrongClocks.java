@@ -36,8 +36,8 @@ public final class WrongClocks implements Detector {
         Cause cause = Cause.of(
                         "wrong-clock",
                         names,
-                        OutageMessage.CLOCK.about(names),
-                        new Remedy.Manual(OutageMessage.CLOCK_REMEDY.about(names)))
+                        HostMessages.about(OutageMessage.CLOCK, names),
+                        new Remedy.Manual(HostMessages.about(OutageMessage.CLOCK_REMEDY, names)))
                 .replacing(FINDINGS.toArray(String[]::new));
         for (ObservedHost host : wrong) {
             Instant time = observation.now().plus(ahead(host));
