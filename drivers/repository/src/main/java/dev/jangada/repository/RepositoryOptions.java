@@ -10,6 +10,7 @@ import dev.jangada.repository.write.WriteSettings;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Options for opening or creating a repository.
@@ -61,157 +62,88 @@ public record RepositoryOptions(
     }
 
     RepositoryOptions withCache(Optional<Path> directory) {
-        return new RepositoryOptions(
-                directory,
-                retryPolicy,
-                clock,
-                identity,
-                locks,
-                lockRegistry,
-                lockWait,
-                newKeyCost,
-                writing,
-                objectLock,
-                records);
+        return changed(copy -> copy.cache = directory);
     }
 
     /** Returns a copy with other scrypt parameters for new key files. */
     public RepositoryOptions withNewKeyCost(ScryptCost cost) {
-        return new RepositoryOptions(
-                cache, retryPolicy, clock, identity, locks, lockRegistry, lockWait, cost, writing, objectLock, records);
+        return changed(copy -> copy.newKeyCost = cost);
     }
 
     /** Returns a copy with other lock times. */
     public RepositoryOptions withLocks(LockTiming timing) {
-        return new RepositoryOptions(
-                cache,
-                retryPolicy,
-                clock,
-                identity,
-                timing,
-                lockRegistry,
-                lockWait,
-                newKeyCost,
-                writing,
-                objectLock,
-                records);
+        return changed(copy -> copy.locks = timing);
     }
 
     /** Returns a copy that recognises the locks of killed runs. */
     public RepositoryOptions withLockRegistry(Path directory) {
-        return new RepositoryOptions(
-                cache,
-                retryPolicy,
-                clock,
-                identity,
-                locks,
-                Optional.of(directory),
-                lockWait,
-                newKeyCost,
-                writing,
-                objectLock,
-                records);
+        return changed(copy -> copy.lockRegistry = Optional.of(directory));
     }
 
     /** Returns a copy that waits for locks of other clients. */
     public RepositoryOptions withLockWait(LockWait wait) {
-        return new RepositoryOptions(
-                cache,
-                retryPolicy,
-                clock,
-                identity,
-                locks,
-                lockRegistry,
-                wait,
-                newKeyCost,
-                writing,
-                objectLock,
-                records);
+        return changed(copy -> copy.lockWait = wait);
     }
 
     /** Returns a copy with another host, user and process. */
     public RepositoryOptions withIdentity(ProcessIdentity other) {
-        return new RepositoryOptions(
-                cache,
-                retryPolicy,
-                clock,
-                other,
-                locks,
-                lockRegistry,
-                lockWait,
-                newKeyCost,
-                writing,
-                objectLock,
-                records);
+        return changed(copy -> copy.identity = other);
     }
 
     /** Returns a copy with another clock. */
     public RepositoryOptions withClock(Clock other) {
-        return new RepositoryOptions(
-                cache,
-                retryPolicy,
-                other,
-                identity,
-                locks,
-                lockRegistry,
-                lockWait,
-                newKeyCost,
-                writing,
-                objectLock,
-                records);
+        return changed(copy -> copy.clock = other);
     }
 
     /** Returns a copy with other write settings. */
     public RepositoryOptions withWriting(WriteSettings settings) {
-        return new RepositoryOptions(
-                cache,
-                retryPolicy,
-                clock,
-                identity,
-                locks,
-                lockRegistry,
-                lockWait,
-                newKeyCost,
-                settings,
-                objectLock,
-                records);
+        return changed(copy -> copy.writing = settings);
     }
 
     /** Returns a copy with other retry settings. */
     public RepositoryOptions withRetryPolicy(RetryPolicy other) {
-        return new RepositoryOptions(
-                cache, other, clock, identity, locks, lockRegistry, lockWait, newKeyCost, writing, objectLock, records);
+        return changed(copy -> copy.retryPolicy = other);
     }
 
     /** Returns a copy that locks the files in a bucket. */
     public RepositoryOptions withObjectLock(UploadLock lock) {
-        return new RepositoryOptions(
-                cache,
-                retryPolicy,
-                clock,
-                identity,
-                locks,
-                lockRegistry,
-                lockWait,
-                newKeyCost,
-                writing,
-                Optional.of(lock),
-                records);
+        return changed(copy -> copy.objectLock = Optional.of(lock));
     }
 
     /** Returns a copy that remembers which snapshots each repository has had. */
     public RepositoryOptions withRecords(Path directory) {
+        return changed(copy -> copy.records = Optional.of(directory));
+    }
+
+    private RepositoryOptions changed(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
         return new RepositoryOptions(
-                cache,
-                retryPolicy,
-                clock,
-                identity,
-                locks,
-                lockRegistry,
-                lockWait,
-                newKeyCost,
-                writing,
-                objectLock,
-                Optional.of(directory));
+                copy.cache,
+                copy.retryPolicy,
+                copy.clock,
+                copy.identity,
+                copy.locks,
+                copy.lockRegistry,
+                copy.lockWait,
+                copy.newKeyCost,
+                copy.writing,
+                copy.objectLock,
+                copy.records);
+    }
+
+    /** The components that a copy can change. */
+    private final class Copy {
+        Optional<Path> cache = cache();
+        RetryPolicy retryPolicy = retryPolicy();
+        Clock clock = clock();
+        ProcessIdentity identity = identity();
+        LockTiming locks = locks();
+        Optional<Path> lockRegistry = lockRegistry();
+        LockWait lockWait = lockWait();
+        ScryptCost newKeyCost = newKeyCost();
+        WriteSettings writing = writing();
+        Optional<UploadLock> objectLock = objectLock();
+        Optional<Path> records = records();
     }
 }

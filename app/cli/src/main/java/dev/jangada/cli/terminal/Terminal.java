@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -110,72 +111,27 @@ public record Terminal(
     }
 
     public Terminal inLanguage(Locale language) {
-        return new Terminal(
-                in,
-                out,
-                err,
-                outIsTerminal,
-                errIsTerminal,
-                environment,
-                language,
-                quiet,
-                verbose,
-                openStep,
-                stepWarnings);
+        return changed(copy -> copy.locale = language);
     }
 
     /** The same streams with other environment variables. */
     public Terminal withEnvironment(Map<String, String> variables) {
-        return new Terminal(
-                in, out, err, outIsTerminal, errIsTerminal, variables, locale, quiet, verbose, openStep, stepWarnings);
+        return changed(copy -> copy.environment = variables);
     }
 
     /** This terminal, without hints and progress while a condition holds. */
     public Terminal quietIf(BooleanSupplier condition) {
-        return new Terminal(
-                in,
-                out,
-                err,
-                outIsTerminal,
-                errIsTerminal,
-                environment,
-                locale,
-                condition,
-                verbose,
-                openStep,
-                stepWarnings);
+        return changed(copy -> copy.quiet = condition);
     }
 
     /** This terminal, with routine notes while a condition holds. */
     public Terminal verboseIf(BooleanSupplier condition) {
-        return new Terminal(
-                in,
-                out,
-                err,
-                outIsTerminal,
-                errIsTerminal,
-                environment,
-                locale,
-                quiet,
-                condition,
-                openStep,
-                stepWarnings);
+        return changed(copy -> copy.verbose = condition);
     }
 
     /** This terminal for commands that are the steps of another one: they repeat no warning, and propose no next command. */
     public Terminal forSteps() {
-        return new Terminal(
-                in,
-                out,
-                err,
-                outIsTerminal,
-                errIsTerminal,
-                environment,
-                locale,
-                quiet,
-                verbose,
-                openStep,
-                Optional.of(ConcurrentHashMap.newKeySet()));
+        return changed(copy -> copy.stepWarnings = Optional.of(ConcurrentHashMap.newKeySet()));
     }
 
     public boolean isStep() {
@@ -465,5 +421,31 @@ public record Terminal(
         closeStep();
         out.flush();
         err.flush();
+    }
+
+    private Terminal changed(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return new Terminal(
+                in,
+                out,
+                err,
+                outIsTerminal,
+                errIsTerminal,
+                copy.environment,
+                copy.locale,
+                copy.quiet,
+                copy.verbose,
+                openStep,
+                copy.stepWarnings);
+    }
+
+    /** The components that a copy can change. */
+    private final class Copy {
+        Map<String, String> environment = environment();
+        Locale locale = locale();
+        BooleanSupplier quiet = quiet();
+        BooleanSupplier verbose = verbose();
+        Optional<Set<String>> stepWarnings = stepWarnings();
     }
 }

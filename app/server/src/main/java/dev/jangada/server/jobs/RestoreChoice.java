@@ -101,50 +101,17 @@ public record RestoreChoice(
 
     /** The same objects, restored in another way. */
     public RestoreChoice with(Extent otherExtent, boolean stopped) {
-        return new RestoreChoice(
-                from,
-                namespaces,
-                kinds,
-                names,
-                labels,
-                release,
-                otherExtent,
-                stopped,
-                hasNewVolumes,
-                targetNamespace,
-                isForced);
+        return with(from, otherExtent, stopped, isForced);
     }
 
     /** The same choice, regardless of known dangers. */
     public RestoreChoice forced() {
-        return new RestoreChoice(
-                from,
-                namespaces,
-                kinds,
-                names,
-                labels,
-                release,
-                extent,
-                isStopped,
-                hasNewVolumes,
-                targetNamespace,
-                true);
+        return with(from, extent, isStopped, true);
     }
 
     /** The same choice from another backup. */
     public RestoreChoice withSource(String other) {
-        return new RestoreChoice(
-                other,
-                namespaces,
-                kinds,
-                names,
-                labels,
-                release,
-                extent,
-                isStopped,
-                hasNewVolumes,
-                targetNamespace,
-                isForced);
+        return with(other, extent, isStopped, isForced);
     }
 
     /** Whether there is no target namespace, or exactly one other namespace to restore into it. A pattern would not be mapped. */
@@ -223,5 +190,20 @@ public record RestoreChoice(
 
     private static Stream<String> words(String text) {
         return Stream.of(text.split(",")).map(String::strip).filter(word -> !word.isEmpty());
+    }
+
+    private RestoreChoice with(String source, Extent otherExtent, boolean stopped, boolean forced) {
+        return new RestoreChoice(
+                source,
+                namespaces,
+                kinds,
+                names,
+                labels,
+                release,
+                otherExtent,
+                stopped,
+                hasNewVolumes,
+                targetNamespace,
+                forced);
     }
 }

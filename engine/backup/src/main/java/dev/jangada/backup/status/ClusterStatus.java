@@ -83,37 +83,13 @@ public record ClusterStatus(
 
     /** The same status with other findings. */
     public ClusterStatus withFindings(List<StatusFinding> others) {
-        return new ClusterStatus(
-                cluster,
-                at,
-                api,
-                etcd,
-                eventsEtcd,
-                hosts,
-                backups,
-                missing,
-                certificates,
-                others,
-                protection,
-                checked,
-                maxAge);
+        return judged(others, protection, checked, maxAge);
     }
 
-    ClusterStatus judged(Protection table, Set<FindingType> types, Optional<AgeLimit> limit) {
+    ClusterStatus judged(
+            List<StatusFinding> found, Protection table, Set<FindingType> types, Optional<AgeLimit> limit) {
         return new ClusterStatus(
-                cluster,
-                at,
-                api,
-                etcd,
-                eventsEtcd,
-                hosts,
-                backups,
-                missing,
-                certificates,
-                findings,
-                table,
-                types,
-                limit);
+                cluster, at, api, etcd, eventsEtcd, hosts, backups, missing, certificates, found, table, types, limit);
     }
 
     /** Whether there is a finding of a type. */

@@ -373,6 +373,7 @@ final class StatusCheck {
                 certificates,
                 findings.worstFirst());
         return status.judged(
+                status.findings(),
                 new ProtectionEvaluator(order, status, runs, copies).table(),
                 CheckedTypes.of(order, status),
                 order.maxAge());

@@ -53,47 +53,17 @@ public record RepairStepType(
 
     /** The same step, for which an abort has more to do. The action may have been interrupted at any point. */
     public RepairStepType undoneBy(Consumer<StepContext> more) {
-        return new RepairStepType(
-                code,
-                title,
-                description,
-                scope,
-                action,
-                Optional.of(more),
-                permanent,
-                afterAbort,
-                notes,
-                runsBeforeLock);
+        return withUndo(Optional.of(more), permanent);
     }
 
     /** The same step, which leaves nothing to undo. */
     public RepairStepType withoutUndo() {
-        return new RepairStepType(
-                code,
-                title,
-                description,
-                scope,
-                action,
-                Optional.empty(),
-                permanent,
-                afterAbort,
-                notes,
-                runsBeforeLock);
+        return withUndo(Optional.empty(), permanent);
     }
 
     /** The same step, which cannot be undone: an abort reports this message instead. */
     public RepairStepType irreversible(Message whatStays) {
-        return new RepairStepType(
-                code,
-                title,
-                description,
-                scope,
-                action,
-                Optional.empty(),
-                Optional.of(whatStays),
-                afterAbort,
-                notes,
-                runsBeforeLock);
+        return withUndo(Optional.empty(), Optional.of(whatStays));
     }
 
     /** The same step, with something to do when an abort has restored all files. */
@@ -111,5 +81,10 @@ public record RepairStepType(
     /** The same step, for a host whose disk is too full to store the lock. Its action must be safe beside any other procedure. */
     public RepairStepType alsoBeforeLock() {
         return new RepairStepType(code, title, description, scope, action, undo, permanent, afterAbort, notes, true);
+    }
+
+    private RepairStepType withUndo(Optional<Consumer<StepContext>> other, Optional<Message> whatStays) {
+        return new RepairStepType(
+                code, title, description, scope, action, other, whatStays, afterAbort, notes, runsBeforeLock);
     }
 }
