@@ -4,6 +4,7 @@ import dev.jangada.kube.dump.DumpSource;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
+import dev.jangada.kube.model.order.KindOrder;
 import dev.jangada.kube.model.order.Wave;
 import dev.jangada.lab.Api;
 import java.io.ByteArrayOutputStream;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -34,7 +36,9 @@ public final class RawPostOnce {
                 DumpSource dump = DumpSource.open(Path.of(arguments[2]))) {
             long began = System.nanoTime();
             List<ResourceKind> kinds = dump.kinds().all().stream()
-                    .sorted((one, other) -> Wave.order().compare(one.groupKind(), other.groupKind()))
+                    .sorted((one, other) -> Comparator.comparing(Wave::of)
+                            .thenComparing(KindOrder.comparator())
+                            .compare(one.groupKind(), other.groupKind()))
                     .filter(kind -> !kind.kind().equals("Node"))
                     .toList();
             for (ResourceKind kind : kinds) {

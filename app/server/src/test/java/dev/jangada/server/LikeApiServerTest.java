@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.Backups;
-import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
 import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.client.EtcdAccess;
@@ -170,9 +169,12 @@ class LikeApiServerTest {
         var backups = new Backups(repository);
         try (EtcdClient etcd =
                 EtcdClient.open(EtcdAccess.to(List.of(Endpoint.of(cluster.etcd().endpoint(), false))))) {
-            var snapshot =
-                    new EtcdSnapshotRequest(etcd, Optional.empty(), EncryptionConfiguration.NONE, Optional.empty());
-            var request = BackupRequest.of("production", Optional.of(snapshot), Optional.empty(), "test", folder);
+            var snapshot = new EtcdSnapshotRequest(
+                    new EtcdSnapshotRequest.FromEtcd(etcd, Optional.empty()),
+                    EncryptionConfiguration.NONE,
+                    Optional.empty(),
+                    Optional.empty());
+            var request = BackupRequests.of("production", Optional.of(snapshot), Optional.empty(), "test", folder);
             var source = new ServedSource(backups.open(backups.create(request).backup()), "default");
             server = SourceServer.start(List.of(source), 0, HINTS, Locale.ENGLISH);
         }

@@ -28,11 +28,6 @@ public record HostTree(List<HostFile> files, List<LocalizedMessage> refused) {
         refused = List.copyOf(refused);
     }
 
-    /** The bytes of all files together, as the host says. Compare it with what there is room for before you read them. */
-    public long size() {
-        return files.stream().mapToLong(HostFile::size).sum();
-    }
-
     /**
      * Where a path leads if there are links of this tree on the way. Links to other places are not in the tree, so the result is the path
      * itself then.

@@ -318,7 +318,7 @@ public abstract class ConnectedHostContract {
                 .doesNotContain("pipe", "out", "up");
         assertThat(tree.refused()).hasSize(4);
         assertThat(tree.refused().toString()).doesNotContain("\033");
-        assertThat(tree.size()).isEqualTo(2);
+        assertThat(tree.files().stream().mapToLong(HostFile::size).sum()).isEqualTo(2);
         assertThat(host().files().list(folder))
                 .extracting(HostFile::name)
                 .contains("pipe", "out")

@@ -129,23 +129,10 @@ public final class Keys {
         return id;
     }
 
-    /**
-     * Changes the passphrase: adds a new key file, then removes the one with which the repository was opened.
-     *
-     * @param passphrase not changed; the caller clears it
-     * @throws Problem if this user may not delete key files; then nothing was changed
-     */
-    public Id change(char[] passphrase) {
-        requireRemovable();
-        Change change = beginChange(passphrase, OffsetDateTime.now(options.clock()));
-        finish(change);
-        return change.added();
-    }
-
     /** A change of the passphrase during which both passphrases open the repository. */
     public record Change(Id added, Optional<Id> replaced) {}
 
-    /** The first half of {@link #change}: adds the new key file, as {@link #add(char[], OffsetDateTime)}. */
+    /** The first half of a {@link Change}: adds the new key file, as {@link #add(char[], OffsetDateTime)}. */
     public Change beginChange(char[] passphrase, OffsetDateTime created) {
         Optional<Id> old = current.map(OpenedKey::id);
         OpenedKey fresh = addEverywhere(passphrase, created);
@@ -153,7 +140,7 @@ public final class Keys {
         return new Change(fresh.id(), old);
     }
 
-    /** The second half of {@link #change}: removes the old key file. */
+    /** The second half of a {@link Change}: removes the old key file. */
     public void finish(Change change) {
         change.replaced().ifPresent(old -> remove(old, nesting.withKeyFiles()));
     }

@@ -598,18 +598,8 @@ public final class Repository implements AutoCloseable {
      * @param target the open target; it may have another key and another chunker polynomial
      * @param snapshots IDs of snapshots of this repository
      * @param each called after each snapshot, the oldest first
-     * @throws Problem if a snapshot cannot be read completely or written; those reported before have been copied
-     */
-    public CopyResult copyTo(Repository target, Collection<Id> snapshots, Consumer<CopiedSnapshot> each) {
-        return copyTo(target, snapshots, each, (_, problem) -> {
-            throw problem;
-        });
-    }
-
-    /**
-     * Copies snapshots as the other method does, but skips those whose data is damaged.
-     *
-     * @param damaged called for each snapshot that is skipped
+     * @param damaged called instead for a snapshot whose data is damaged; the others are still copied
+     * @throws Problem if a repository cannot be read or written; the snapshots reported before have been copied
      */
     public CopyResult copyTo(
             Repository target,

@@ -264,7 +264,10 @@ class ArchiveClassesTest {
 
     private List<CopiedSnapshot> copy(Repository source, Id... snapshots) {
         try (Repository target = open()) {
-            return source.copyTo(target, List.of(snapshots), _ -> {}).snapshots();
+            return source.copyTo(target, List.of(snapshots), _ -> {}, (_, damage) -> {
+                        throw damage;
+                    })
+                    .snapshots();
         }
     }
 

@@ -62,7 +62,9 @@ class CopyTest {
 
     private static CopyResult copy(Repository from, Repository to, Collection<Id> snapshots) {
         var told = new ArrayList<CopiedSnapshot>();
-        CopyResult result = from.copyTo(to, snapshots, told::add);
+        CopyResult result = from.copyTo(to, snapshots, told::add, (_, damage) -> {
+            throw damage;
+        });
         assertThat(result.snapshots()).isEqualTo(told);
         return result;
     }

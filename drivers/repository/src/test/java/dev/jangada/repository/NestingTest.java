@@ -117,7 +117,7 @@ class NestingTest {
             outer.keys().remove(added.brief());
             assertThat(opensInner(OTHER)).isFalse();
 
-            outer.keys().change(OTHER);
+            Play.changePassphrase(outer.keys(), OTHER);
             assertThat(opensInner(OTHER)).isTrue();
             assertThat(opensInner(Play.passphrase())).isFalse();
             assertThat(outer.nestedRepository().problems()).isEmpty();
@@ -152,7 +152,7 @@ class NestingTest {
     void anUnrelatedRepositoryInTheDirectoryIsLeftAlone() {
         Play.init(inner()).close();
         try (Repository outer = Play.init(folder)) {
-            outer.keys().change(OTHER);
+            Play.changePassphrase(outer.keys(), OTHER);
 
             assertThat(outer.nested()).isEmpty();
             assertThat(outer.nestedRepository().problems()).isEmpty();

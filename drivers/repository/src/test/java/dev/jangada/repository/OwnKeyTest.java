@@ -268,7 +268,7 @@ class OwnKeyTest {
             outer.keys().remove(added.brief());
             assertThat(opensOwn(OTHER)).isFalse();
 
-            outer.keys().change(OTHER);
+            Play.changePassphrase(outer.keys(), OTHER);
             outer.createNested();
             assertThat(opensOwn(OTHER)).isTrue();
             assertThat(opensOwn(Play.passphrase())).isFalse();
@@ -367,7 +367,7 @@ class OwnKeyTest {
         try (Repository outer = Play.init(place())) {
             assertThatThrownBy(outer.nestedRepository()::access).hasMessageContaining("unrelated");
             write(outer.createNested());
-            outer.keys().change(OTHER);
+            Play.changePassphrase(outer.keys(), OTHER);
         }
         assertThat(files(own())).containsExactlyInAnyOrderElementsOf(before);
     }

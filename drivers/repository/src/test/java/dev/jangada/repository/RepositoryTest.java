@@ -210,8 +210,7 @@ class RepositoryTest {
         try (Repository repository = Repository.open(new LocalBackend(place), Play.passphrase(), options)) {
             assertThat(repository.tree(written.snapshot().tree()).read("planted-name"))
                     .hasBinaryContent(secret);
-            assertThat(repository.snapshots().resolve(written.id().brief())).isEqualTo(written.id());
-            assertThatThrownBy(() -> repository.snapshots().resolve("zz")).isInstanceOf(Problem.class);
+            assertThat(repository.snapshots().ids()).contains(written.id());
             RepositoryInfo info = repository.info();
             assertThat(info.snapshots()).isEqualTo(1);
             assertThat(info.packs()).isEqualTo(2);

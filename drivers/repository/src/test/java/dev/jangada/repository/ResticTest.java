@@ -272,7 +272,7 @@ class ResticTest {
             assertThatThrownBy(() -> repository.keys().remove(current.id().brief()))
                     .isInstanceOf(Problem.class)
                     .hasMessageContaining("was not removed, because the repository was opened with it");
-            repository.keys().change("fourth one".toCharArray());
+            Play.changePassphrase(repository.keys(), "fourth one".toCharArray());
             repository.keys().list().stream()
                     .filter(key -> !key.current())
                     .forEach(key -> repository.keys().remove(key.id().toString()));

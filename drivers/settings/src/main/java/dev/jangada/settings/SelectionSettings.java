@@ -30,16 +30,4 @@ public record SelectionSettings(
         includeNames = List.copyOf(includeNames);
         excludeNames = List.copyOf(excludeNames);
     }
-
-    /** Whether all objects are selected. */
-    public boolean isAll() {
-        return includeNamespaces.isEmpty()
-                && excludeNamespaces.isEmpty()
-                && includeKinds.isEmpty()
-                && excludeKinds.isEmpty()
-                && includeNames.isEmpty()
-                && excludeNames.isEmpty()
-                && selector.isAll()
-                && fieldSelector.isAll();
-    }
 }

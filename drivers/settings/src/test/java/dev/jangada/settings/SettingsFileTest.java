@@ -169,7 +169,17 @@ class SettingsFileTest {
         assertThat(read(text).settings()).isEqualTo(Settings.DEFAULT);
         assertThat(Settings.DEFAULT.schedule().maxAgeOf(Instant.EPOCH)).isEqualTo(Duration.ofHours(26));
         assertThat(Settings.DEFAULT.retention().isEmpty()).isTrue();
-        assertThat(Settings.DEFAULT.selection().isAll()).isTrue();
+        SelectionSettings selection = Settings.DEFAULT.selection();
+        assertThat(List.of(
+                        selection.includeNamespaces(),
+                        selection.excludeNamespaces(),
+                        selection.includeKinds(),
+                        selection.excludeKinds(),
+                        selection.includeNames(),
+                        selection.excludeNames()))
+                .allMatch(List::isEmpty);
+        assertThat(selection.selector().isAll()).isTrue();
+        assertThat(selection.fieldSelector().isAll()).isTrue();
     }
 
     @Test

@@ -36,8 +36,6 @@ import dev.jangada.kube.storage.encryption.EncryptionConfiguration;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
-import dev.jangada.repository.copy.CopiedSnapshot;
-import dev.jangada.repository.copy.CopyResult;
 import dev.jangada.repository.documents.DamageReason;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
@@ -379,21 +377,5 @@ public final class Backups {
      */
     public Verification verify(Backup backup, VerifyOptions order) {
         return new Verifier(repository, backup, order).run();
-    }
-
-    /**
-     * Copies backups to another repository. Backups and data that exist there already are skipped.
-     *
-     * @param target the repository to copy to, open; the caller closes it
-     * @param each called with the result of each backup, oldest first
-     * @param damaged called instead for a backup whose data is damaged; the others are still copied
-     * @throws Problem if a repository cannot be read or written; those that were reported before are stored
-     */
-    public CopyResult copy(
-            Repository target,
-            Collection<Backup> backups,
-            Consumer<CopiedSnapshot> each,
-            BiConsumer<Id, Problem> damaged) {
-        return repository.copyTo(target, backups.stream().map(Backup::id).toList(), each, damaged);
     }
 }

@@ -1,6 +1,6 @@
 package dev.jangada.backup;
 
-import dev.jangada.backup.create.BackupRequest;
+import dev.jangada.backup.play.BackupRequests;
 import dev.jangada.backup.play.PlainRepository;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.lab.source.FakeSource;
@@ -27,7 +27,7 @@ final class BackupContractTest extends ObjectSourceContract {
         Repository made = PlainRepository.init(folder.resolve("repository"));
         repository = made;
         var backups = new Backups(made);
-        return backups.open(backups.create(BackupRequest.of(
+        return backups.open(backups.create(BackupRequests.of(
                         "test", Optional.empty(), Optional.of(source), "jangada test", folder.resolve("work")))
                 .backup());
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.format.BackedUpKind;
 import dev.jangada.backup.format.BackupManifest;
+import dev.jangada.backup.play.BackupRequests;
 import dev.jangada.backup.play.Differences;
 import dev.jangada.backup.play.Shore;
 import dev.jangada.backup.read.BackupSource;
@@ -71,7 +72,8 @@ final class BackupRoundTripTest {
                 LiveSource live = shore.live();
                 EtcdClient etcd = shore.etcd()) {
             var backups = new Backups(repository);
-            CreatedBackup created = backups.create(shore.both(etcd, live).withTags(List.of("before-upgrade")));
+            CreatedBackup created =
+                    backups.create(BackupRequests.withTags(shore.both(etcd, live), List.of("before-upgrade")));
             BackupManifest manifest = created.manifest();
 
             assertThat(manifest.gaps()).isEmpty();

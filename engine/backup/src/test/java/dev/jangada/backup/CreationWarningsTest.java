@@ -3,6 +3,7 @@ package dev.jangada.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.create.BackupRequest;
+import dev.jangada.backup.play.BackupRequests;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Selection;
@@ -34,7 +35,8 @@ final class CreationWarningsTest extends OnShore {
     @Test
     void aNamespaceThatIsMistyped() {
         List<Glob> namespaces = List.of(Glob.of("default"), Glob.of("defualt"), Glob.of("nobody-*"));
-        assertThat(warnings(order -> order.withSelection(Selection.ALL.withNamespaces(namespaces, List.of()))))
+        assertThat(warnings(order ->
+                        BackupRequests.withSelection(order, Selection.ALL.withNamespaces(namespaces, List.of()))))
                 .singleElement()
                 .asString()
                 .contains("selected namespace defualt does not exist");
@@ -46,7 +48,7 @@ final class CreationWarningsTest extends OnShore {
         Selection selection = Selection.ALL
                 .withNamespaces(List.of(), List.of(Glob.of("defualt"), Glob.of("kube-node-lease")))
                 .withNames(List.of(), List.of(Glob.of("kubernetse"), Glob.of("kubernetes")));
-        assertThat(warnings(order -> order.withSelection(selection)))
+        assertThat(warnings(order -> BackupRequests.withSelection(order, selection)))
                 .satisfiesExactly(
                         namespace -> assertThat(namespace).contains("excluded namespace defualt does not exist"),
                         name -> assertThat(name).contains("No object has the selected name kubernetse"));
@@ -54,7 +56,8 @@ final class CreationWarningsTest extends OnShore {
 
     @Test
     void aLastBackupOfTomorrow() {
-        assertThat(warnings(order -> order.withClock(Clock.offset(Clock.systemUTC(), Duration.ofDays(1)))))
+        assertThat(warnings(
+                        order -> BackupRequests.withClock(order, Clock.offset(Clock.systemUTC(), Duration.ofDays(1)))))
                 .isEmpty();
         assertThat(warnings(UnaryOperator.identity()))
                 .singleElement()

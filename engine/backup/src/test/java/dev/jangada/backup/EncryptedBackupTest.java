@@ -14,6 +14,7 @@ import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.format.EncryptedValues;
 import dev.jangada.backup.hosts.EncryptionKeyTrial;
 import dev.jangada.backup.hosts.KeyFile;
+import dev.jangada.backup.play.BackupRequests;
 import dev.jangada.backup.play.Differences;
 import dev.jangada.backup.play.Shore;
 import dev.jangada.backup.read.BackupEtcdSnapshot;
@@ -94,7 +95,10 @@ final class EncryptedBackupTest {
         return new BackupRequest(
                 order.cluster(),
                 Optional.of(new EtcdSnapshotRequest(
-                        etcd, Optional.empty(), EncryptionConfiguration.read(encryption), Optional.empty())),
+                        new EtcdSnapshotRequest.FromEtcd(etcd, Optional.empty()),
+                        EncryptionConfiguration.read(encryption),
+                        Optional.empty(),
+                        Optional.empty())),
                 order.api(),
                 order.hosts(),
                 order.workstation(),
@@ -157,8 +161,7 @@ final class EncryptedBackupTest {
                     .isTrue();
             assertThat(manifest.warnings()).extracting(Problem::code).contains("from-api", "encrypted-without-keys");
             assertThat(manifest.encryptedValues())
-                    .hasValueSatisfying(
-                            values -> assertThat(values.isReadable()).isFalse());
+                    .hasValueSatisfying(values -> assertThat(values.decrypted()).isLessThan(values.count()));
             try (BackupSource source = backups.open(created.backup())) {
                 assertThat(Differences.between(source, live)).isEmpty();
             }
@@ -209,7 +212,7 @@ final class EncryptedBackupTest {
                 EtcdClient etcd = shore.etcd()) {
             var backups = new Backups(repository);
             BackupRequest order = withKeys(shore.order(Optional.of(etcd), Optional.empty()), etcd);
-            CreatedBackup created = backups.create(order.withProgress(new CreateProgress() {
+            CreatedBackup created = backups.create(BackupRequests.withProgress(order, new CreateProgress() {
                 @Override
                 public void checking() {
                     deleted.addAndGet(unlinked(shore.work()));

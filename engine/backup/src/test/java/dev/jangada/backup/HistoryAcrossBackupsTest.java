@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.play.BackupRequests;
 import dev.jangada.backup.read.ObjectState;
 import dev.jangada.kube.model.BuiltinKinds;
 import dev.jangada.kube.model.FieldSelector;
@@ -29,7 +30,7 @@ final class HistoryAcrossBackupsTest extends OnShore {
             .orElseThrow();
 
     private Backup create(Selection selection) {
-        return backups.create(shore.order(Optional.of(etcd), Optional.empty()).withSelection(selection))
+        return backups.create(BackupRequests.withSelection(shore.order(Optional.of(etcd), Optional.empty()), selection))
                 .backup();
     }
 

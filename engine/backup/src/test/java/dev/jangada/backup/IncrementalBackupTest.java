@@ -12,6 +12,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.backup.holds.Circumstances;
 import dev.jangada.backup.parts.BackupCreator;
+import dev.jangada.backup.play.BackupRequests;
 import dev.jangada.backup.play.PlainRepository;
 import dev.jangada.backup.verify.VerifyOptions;
 import dev.jangada.etcd.client.Endpoint;
@@ -259,12 +260,13 @@ final class IncrementalBackupTest {
     void anotherSelection() {
         create(request());
         Selection shop = Selection.ALL.withNamespaces(List.of(Glob.of("sh*")), List.of());
-        assertThat(reused(request().withSelection(shop))).isEqualTo(3);
+        assertThat(reused(BackupRequests.withSelection(request(), shop))).isEqualTo(3);
         assertThat(reused(request())).isEqualTo(3);
-        assertThat(reused(request().withSelection(Selection.ALL.withNames(List.of(), List.of(Glob.of("stock"))))))
+        assertThat(reused(BackupRequests.withSelection(
+                        request(), Selection.ALL.withNames(List.of(), List.of(Glob.of("stock"))))))
                 .isEqualTo(OBJECTS - 1);
         Selection labelled = Selection.ALL.withSelectors(LabelSelector.of("!app"), FieldSelector.ALL);
-        assertThat(reused(request().withSelection(labelled))).isZero();
+        assertThat(reused(BackupRequests.withSelection(request(), labelled))).isZero();
     }
 
     @Test
@@ -272,7 +274,7 @@ final class IncrementalBackupTest {
         Backup parent = create(request()).backup();
         var backups = new Backups(cached);
         var counter = new Counter();
-        CreatedBackup created = BackupCreator.create(request().withProgress(counter), () -> {
+        CreatedBackup created = BackupCreator.create(BackupRequests.withProgress(request(), counter), () -> {
             var earlier = new BackupCreator.Earlier(
                     cached,
                     List.of(parent),
@@ -311,9 +313,8 @@ final class IncrementalBackupTest {
         var now = new AtomicReference<>(Instant.now());
         var received = new CompletableFuture<Void>();
         InstantSource time = now::get;
-        BackupRequest request = request()
-                .withClock(time.withZone(ZoneOffset.UTC))
-                .withProgress(new CreateProgress() {
+        BackupRequest request = BackupRequests.withProgress(
+                BackupRequests.withClock(request(), time.withZone(ZoneOffset.UTC)), new CreateProgress() {
                     @Override
                     public void checking() {
                         received.complete(null);
@@ -352,11 +353,11 @@ final class IncrementalBackupTest {
     /** Makes an incremental backup, compares it with a full one, and returns how many objects it has reused. */
     private int reused(BackupRequest request) {
         var counter = new Counter();
-        CreatedBackup incremental = create(request.withProgress(counter));
+        CreatedBackup incremental = create(BackupRequests.withProgress(request, counter));
         // Before the full backup can store anything that is missing.
         assertIntact(incremental.backup());
         int reused = counter.reused.getAndSet(0);
-        CreatedBackup full = new Backups(uncached).create(request.withProgress(counter));
+        CreatedBackup full = new Backups(uncached).create(BackupRequests.withProgress(request, counter));
 
         assertThat(counter.reused).hasValue(0);
         assertThat(objects(incremental.backup())).isEqualTo(objects(full.backup()));
@@ -402,8 +403,9 @@ final class IncrementalBackupTest {
     }
 
     private BackupRequest request(String tool, EncryptionConfiguration keys) {
-        var snapshot = new EtcdSnapshotRequest(client, Optional.empty(), keys, Optional.empty());
-        return BackupRequest.of(CLUSTER, Optional.of(snapshot), Optional.empty(), tool, directory.resolve("work"));
+        var snapshot = new EtcdSnapshotRequest(
+                new EtcdSnapshotRequest.FromEtcd(client, Optional.empty()), keys, Optional.empty(), Optional.empty());
+        return BackupRequests.of(CLUSTER, Optional.of(snapshot), Optional.empty(), tool, directory.resolve("work"));
     }
 
     private static EncryptionConfiguration keys(String secret) {

@@ -8,6 +8,7 @@ import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupLayout;
+import dev.jangada.backup.play.BackupRequests;
 import dev.jangada.backup.play.Shore;
 import dev.jangada.backup.read.ObjectState;
 import dev.jangada.backup.retention.RetentionCandidate;
@@ -158,7 +159,7 @@ final class KeptBackupsTest extends OnShore {
         try (Repository other = Repository.init(
                         new LocalBackend(directory.resolve("other")), "outra".toCharArray(), Shore.options())
                 .repository()) {
-            var copied = backups.copy(other, List.of(backup), each -> {}, (_, problem) -> {
+            var copied = backups.repository().copyTo(other, List.of(backup.id()), each -> {}, (_, problem) -> {
                 throw problem;
             });
             assertThat(copied.snapshots()).hasSize(1);
@@ -211,7 +212,7 @@ final class KeptBackupsTest extends OnShore {
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("no backups of outro");
         assertThatThrownBy(() -> backups.create(
-                        shore.order(Optional.of(etcd), Optional.empty()).withTags(List.of("complete"))))
+                        BackupRequests.withTags(shore.order(Optional.of(etcd), Optional.empty()), List.of("complete"))))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("Invalid tag \"complete\"");
     }

@@ -9,6 +9,8 @@ import dev.jangada.backup.hosts.HostFilesRequest;
 import dev.jangada.backup.hosts.Workstation;
 import dev.jangada.drill.programs.Program;
 import dev.jangada.drill.programs.ProgramSource;
+import dev.jangada.drill.sandbox.Sandbox;
+import dev.jangada.drill.sandbox.SandboxRequest;
 import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.client.EtcdAccess;
 import dev.jangada.etcd.client.EtcdClient;
@@ -38,6 +40,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Backs up a {@link ControlPlane} with its etcd snapshot and host files, and drills backups on this machine. */
@@ -125,8 +128,11 @@ public final class DrillLab implements AutoCloseable {
         try (EtcdClient etcd = EtcdClient.open(
                         EtcdAccess.to(List.of(Endpoint.of(cluster.etcd().endpoint(), false))));
                 LiveSource live = withSnapshot ? null : LiveCluster.open(context)) {
-            var snapshot =
-                    new EtcdSnapshotRequest(etcd, Optional.empty(), EncryptionConfiguration.NONE, Optional.empty());
+            var snapshot = new EtcdSnapshotRequest(
+                    new EtcdSnapshotRequest.FromEtcd(etcd, Optional.empty()),
+                    EncryptionConfiguration.NONE,
+                    Optional.empty(),
+                    Optional.empty());
             return backups()
                     .create(new BackupRequest(
                             CLUSTER,
@@ -154,7 +160,7 @@ public final class DrillLab implements AutoCloseable {
      * @param apiServer a name for {@link Parts#path}, such as {@code kube-apiserver} or {@code kube-apiserver-1.17}
      */
     public static DrillPlace place(String apiServer) {
-        return DrillPlace.local(
+        return localPlace(
                 ProgramSource.file(Program.ETCD, Parts.path("etcd")),
                 ProgramSource.file(Program.API_SERVER, Parts.path(apiServer)),
                 TIME_LIMIT);
@@ -178,5 +184,20 @@ public final class DrillLab implements AutoCloseable {
                 repository) {
             ssh.close();
         }
+    }
+
+    /** This machine, with a time limit for the whole drill. */
+    public static DrillPlace localPlace(ProgramSource etcd, ProgramSource apiServer, Duration time) {
+        return new DrillPlace() {
+            @Override
+            public Sandbox open(long databaseBytes) {
+                return Sandbox.local(new SandboxRequest(databaseBytes, time, OptionalLong.empty()));
+            }
+
+            @Override
+            public ProgramSource source(Program program) {
+                return program == Program.ETCD ? etcd : apiServer;
+            }
+        };
     }
 }

@@ -402,7 +402,7 @@ final class DrillTest {
         try (Repository target = Repository.init(
                         new LocalBackend(copy), DrillLab.PASSPHRASE.toCharArray(), DrillLab.options())
                 .repository()) {
-            var _ = lab.backups().copy(target, List.of(backup), _ -> {}, (_, problem) -> {
+            var _ = lab.backups().repository().copyTo(target, List.of(backup.id()), _ -> {}, (_, problem) -> {
                 throw problem;
             });
         }

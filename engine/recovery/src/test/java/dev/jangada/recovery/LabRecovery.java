@@ -68,7 +68,7 @@ final class LabRecovery implements AutoCloseable {
     LabRecovery(HostCluster cluster, Path folder, ClusterPki pki, Duration limit) {
         this.folder = folder;
         this.pki = pki;
-        this.recoveries = Recovery.store(folder.resolve("recoveries"));
+        this.recoveries = new ProcedureStore<>(folder.resolve("recoveries"), Recovery::readPlan);
         KubesprayInventory inventory = KubesprayInventory.read(
                 cluster.inventory(), folder, TrustedWriters.ofThisUser(Map.of()), AnsibleVault.LOCKED, warning -> {});
         this.connector = new SshConnector(

@@ -147,7 +147,9 @@ class RepairsTest {
                                 Map.of(),
                                 StaticPod.State.NOT_STARTED,
                                 0,
-                                Optional.empty()));
+                                Optional.empty(),
+                                false,
+                                List.of()));
         var draft = new RepairDraft(ACCESS);
 
         RestoreFiles.preventNewClusters(cluster.observe(), List.of("node1", "node2"), draft);

@@ -65,11 +65,6 @@ public final class BackupAccessOptions {
         return Stream.concat(Stream.of(words), name).toArray(String[]::new);
     }
 
-    /** The backup with an ID, the beginning of one, or {@code latest}. */
-    public Backup find(Jangada jangada, Backups backups, String id) {
-        return find(jangada, backups, id, false);
-    }
-
     /**
      * The backup with an ID, the beginning of one, or {@code latest}.
      *

@@ -41,8 +41,6 @@ public record NamespaceDifferences(SortedMap<String, Counts> different, List<Str
      */
     public record Counts(int gone, int changed, int added) {
 
-        static final Counts NONE = new Counts(0, 0, 0);
-
         Counts plus(Counts other) {
             return new Counts(gone + other.gone, changed + other.changed, added + other.added);
         }

@@ -123,11 +123,6 @@ public final class UserFile {
         return Files.exists(file) ? read(file).groups().getOrDefault(name, Grants.NONE) : Grants.NONE;
     }
 
-    /** As {@link #put(Path, String, String, Grants)}, with one role in all clusters. */
-    public static boolean put(Path file, String name, String password, Role role) {
-        return put(file, name, password, Grants.everywhere(role));
-    }
-
     /**
      * Adds a user to a file, which is created if it is missing, or gives one a new password and roles. All other lines stay as they are.
      *

@@ -49,7 +49,8 @@ class GrantsTest {
         assertThat(UserFile.of(file).hasUsers()).isFalse();
         assertThat(UserFile.putGroup(file, "acme", Grants.everywhere(Role.MONITOR)))
                 .isTrue();
-        assertThat(UserFile.put(file, "@acme", "jangada-no-mar", Role.RESTORE)).isFalse();
+        assertThat(UserFile.put(file, "@acme", "jangada-no-mar", Grants.everywhere(Role.RESTORE)))
+                .isFalse();
         assertThat(Files.readAllLines(file)).startsWith("# groups", "@acme:ops:*:prod=admin", "@acme:*:monitor");
         assertThat(UserFile.of(file).grantsOf(List.of("acme", "acme:ops", "other")))
                 .hasToString("prod=admin,monitor");

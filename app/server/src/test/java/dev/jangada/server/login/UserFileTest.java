@@ -54,7 +54,8 @@ class UserFileTest {
     @Test
     void usersOfHtpasswdMayMonitorAndOthersMayMore() throws IOException {
         Path file = file("# from nginx\n\n" + HTPASSWD + "\n");
-        assertThat(UserFile.put(file, "ana", "jangada-no-mar", Role.ADMIN)).isFalse();
+        assertThat(UserFile.put(file, "ana", "jangada-no-mar", Grants.everywhere(Role.ADMIN)))
+                .isFalse();
         UserFile users = UserFile.of(file);
         assertThat(users.find("myName").orElseThrow().role()).isEqualTo(Role.MONITOR);
         assertThat(users.find("ana").orElseThrow().role()).isEqualTo(Role.ADMIN);
@@ -133,9 +134,10 @@ class UserFileTest {
         assertThatThrownBy(() -> UserFile.of(file)).hasMessageContaining("chmod 600");
         Path other = folder.resolve("others");
         assertThatThrownBy(() -> UserFile.of(other)).hasMessageContaining("jangada serve add-user");
-        assertThatThrownBy(() -> UserFile.put(other, "a:b", "jangada-no-mar", Role.VIEW))
+        assertThatThrownBy(() -> UserFile.put(other, "a:b", "jangada-no-mar", Grants.everywhere(Role.VIEW)))
                 .hasMessageContaining("Invalid user name");
-        assertThatThrownBy(() -> UserFile.put(other, "ana", "short", Role.VIEW)).hasMessageContaining("8 to 72 bytes");
+        assertThatThrownBy(() -> UserFile.put(other, "ana", "short", Grants.everywhere(Role.VIEW)))
+                .hasMessageContaining("8 to 72 bytes");
         assertThat(other).doesNotExist();
     }
 

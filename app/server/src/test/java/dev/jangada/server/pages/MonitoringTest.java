@@ -17,6 +17,7 @@ import dev.jangada.lab.Wait;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.server.http.CertificateFiles;
 import dev.jangada.server.http.HttpServer;
+import dev.jangada.server.login.Grants;
 import dev.jangada.server.login.Role;
 import dev.jangada.server.login.UserFile;
 import java.io.IOException;
@@ -88,7 +89,7 @@ class MonitoringTest {
     /** Every panel of the dashboard shows something, and every rule can be evaluated. */
     @Test
     void prometheusAnswersAllQueries() throws Exception {
-        UserFile.put(folder.resolve("users"), "prometheus", "jangada-no-mar", Role.VIEW);
+        UserFile.put(folder.resolve("users"), "prometheus", "jangada-no-mar", Grants.everywhere(Role.VIEW));
         Files.writeString(folder.resolve("password"), "jangada-no-mar");
         var certificate = CertificateFiles.made(folder.resolve("certificate"), Clock.systemUTC());
         var access = new PageAccess(

@@ -262,7 +262,9 @@ class PageServerTest {
         String id = first.backUpOther("production");
         try (Repository source = first.repository();
                 Repository target = second.repository()) {
-            var _ = source.copyTo(target, source.snapshots().ids(), _ -> {});
+            var _ = source.copyTo(target, source.snapshots().ids(), _ -> {}, (_, damage) -> {
+                throw damage;
+            });
         }
         var link = new AtomicReference<String>("");
         try (PageServer own = PageServer.start(0, second.served(), (_, next) -> link.set(next));

@@ -8,6 +8,7 @@ import dev.jangada.lab.SourceCluster;
 import dev.jangada.server.browser.Chromium;
 import dev.jangada.server.browser.Tab;
 import dev.jangada.server.http.HttpServer;
+import dev.jangada.server.login.Grants;
 import dev.jangada.server.login.Role;
 import dev.jangada.server.login.UserFile;
 import java.io.IOException;
@@ -35,7 +36,7 @@ class PasswordInBrowserTest {
     @Test
     void whatWasDeletedIsFoundWithTheMinutesBefore(@SourceCluster ControlPlane cluster, @TempDir Path folder)
             throws Exception {
-        UserFile.put(folder.resolve("users"), "ana", PASSWORD, Role.VIEW);
+        UserFile.put(folder.resolve("users"), "ana", PASSWORD, Grants.everywhere(Role.VIEW));
         var access = new PageAccess(
                 HttpServer.LOOPBACK, 0, Optional.empty(), Optional.of(UserFile.of(folder.resolve("users"))));
         cluster.kubectl("create", "namespace", NAMESPACE).orFail();

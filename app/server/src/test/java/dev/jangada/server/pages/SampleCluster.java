@@ -28,6 +28,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.repository.RepositoryOptions;
+import dev.jangada.server.BackupRequests;
 import dev.jangada.server.data.ServedCluster;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -180,14 +181,15 @@ final class SampleCluster {
                             FileFailure.reason(new IOException(MARKUP)).message(),
                             MARKUP));
         }
-        BackupRequest request = BackupRequest.of(
+        BackupRequest request = BackupRequests.withClock(
+                BackupRequests.of(
                         "production",
                         Optional.empty(),
                         Optional.of(source),
                         TOOL,
-                        Path.of(System.getProperty("java.io.tmpdir")))
-                .withClock(Clock.fixed(time, ZoneOffset.UTC));
-        return backups.create(daysAgo == 1 ? request.withTags(List.of(MARKUP)) : request)
+                        Path.of(System.getProperty("java.io.tmpdir"))),
+                Clock.fixed(time, ZoneOffset.UTC));
+        return backups.create(daysAgo == 1 ? BackupRequests.withTags(request, List.of(MARKUP)) : request)
                 .backup();
     }
 
@@ -195,7 +197,7 @@ final class SampleCluster {
     String backUpOther(String name) {
         try (Repository repository = repository()) {
             return new Backups(repository)
-                    .create(BackupRequest.of(
+                    .create(BackupRequests.of(
                             name,
                             Optional.empty(),
                             Optional.of(objects()),
@@ -213,10 +215,13 @@ final class SampleCluster {
                 EtcdClient etcd = EtcdClient.open(
                         EtcdAccess.to(List.of(Endpoint.of(cluster.etcd().endpoint(), false))))) {
             return new Backups(repository)
-                    .create(BackupRequest.of(
+                    .create(BackupRequests.of(
                             "production",
                             Optional.of(new EtcdSnapshotRequest(
-                                    etcd, Optional.empty(), EncryptionConfiguration.NONE, Optional.empty())),
+                                    new EtcdSnapshotRequest.FromEtcd(etcd, Optional.empty()),
+                                    EncryptionConfiguration.NONE,
+                                    Optional.empty(),
+                                    Optional.empty())),
                             Optional.empty(),
                             TOOL,
                             Path.of(System.getProperty("java.io.tmpdir"))));

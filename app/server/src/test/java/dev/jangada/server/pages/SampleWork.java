@@ -30,7 +30,7 @@ final class SampleWork {
 
     /** Leaves a recovery whose fifth step goes on. */
     static void recover(Path state) {
-        var recoveries = Recovery.store(state.resolve("recoveries"));
+        var recoveries = new ProcedureStore<>(state.resolve("recoveries"), Recovery::readPlan);
         JournalFolder folder = recoveries.create();
         recoveries.save(
                 new RecoveryPlan(

@@ -14,6 +14,7 @@ import dev.jangada.repository.write.DirectoryWriter;
 import dev.jangada.server.browser.Chromium;
 import dev.jangada.server.browser.Tab;
 import dev.jangada.server.http.HttpServer;
+import dev.jangada.server.login.Grants;
 import dev.jangada.server.login.Role;
 import dev.jangada.server.login.UserFile;
 import dev.jangada.volumes.store.Consistency;
@@ -200,8 +201,8 @@ class VolumesInBrowserTest {
     @Test
     void aDownloadNeedsItsRoleAndIsRecorded() throws Exception {
         Path users = folder.resolve("users");
-        UserFile.put(users, "ana", PASSWORD, Role.RESTORE);
-        UserFile.put(users, "rui", PASSWORD, Role.VIEW);
+        UserFile.put(users, "ana", PASSWORD, Grants.everywhere(Role.RESTORE));
+        UserFile.put(users, "rui", PASSWORD, Grants.everywhere(Role.VIEW));
         var access = new PageAccess(HttpServer.LOOPBACK, 0, Optional.empty(), Optional.of(UserFile.of(users)));
         String odd = "a~a~b~dcff~~202e~~7e~41~7e~\".html";
         try (PageServer server = PageServer.start(access, sample.served(), (name, link) -> {});
@@ -235,7 +236,7 @@ class VolumesInBrowserTest {
     @Test
     void theRoleMonitorSeesWhichVolumesFailedButNoErrorsOrFiles() throws Exception {
         Path users = folder.resolve("monitor-users");
-        UserFile.put(users, "eva", PASSWORD, Role.MONITOR);
+        UserFile.put(users, "eva", PASSWORD, Grants.everywhere(Role.MONITOR));
         var access = new PageAccess(HttpServer.LOOPBACK, 0, Optional.empty(), Optional.of(UserFile.of(users)));
         try (PageServer server = PageServer.start(access, sample.served(), (name, link) -> {});
                 var eva = new BrowserSession(server.address())) {

@@ -54,20 +54,6 @@ public record EtcdAccess(
                 Optional.empty());
     }
 
-    /** Returns a copy with certificates. */
-    public EtcdAccess withTls(Path authority, Path certificate, Path key) {
-        return new EtcdAccess(
-                endpoints,
-                Optional.of(authority),
-                Optional.of(certificate),
-                Optional.of(key),
-                login,
-                connectTimeout,
-                answerTimeout,
-                compareHashes,
-                tunnel);
-    }
-
     public EtcdAccess withLogin(String user, String password) {
         return new EtcdAccess(
                 endpoints,

@@ -75,7 +75,7 @@ class ConnectionErrorsTest {
                 Files.writeString(temp.resolve("key"), traditional ? identity.traditionalKeyPem() : identity.keyPem());
         Path certificate = Files.writeString(temp.resolve("crt"), identity.certificatePem());
         try (EtcdClient client =
-                EtcdClient.open(EtcdAccess.to(List.of(member)).withTls(cluster.caFile(), certificate, key))) {
+                EtcdClient.open(Reach.withTls(EtcdAccess.to(List.of(member)), cluster.caFile(), certificate, key))) {
             assertThat(client.status(member).version()).startsWith("3.6.");
         }
     }
@@ -85,7 +85,7 @@ class ConnectionErrorsTest {
         Authority stranger = Authority.create("stranger");
         Path otherCa = Files.writeString(temp.resolve("ca"), stranger.self().certificatePem());
         told(
-                Reach.of(cluster).withTls(otherCa, cluster.clientCertificateFile(), cluster.clientKeyFile()),
+                Reach.withTls(Reach.of(cluster), otherCa, cluster.clientCertificateFile(), cluster.clientKeyFile()),
                 "was not signed by the CA in " + otherCa);
         told(shows(stranger.client("stranger")), "rejects the client certificate " + temp.resolve("crt") + " (");
         told(
@@ -120,25 +120,25 @@ class ConnectionErrorsTest {
     void filesThatAreNoCertificates() throws IOException {
         Path none = temp.resolve("none");
         told(
-                Reach.of(cluster).withTls(none, cluster.clientCertificateFile(), cluster.clientKeyFile()),
+                Reach.withTls(Reach.of(cluster), none, cluster.clientCertificateFile(), cluster.clientKeyFile()),
                 none + " cannot be read (no such file or directory)");
         Path text = Files.writeString(temp.resolve("text"), "no PEM");
         told(
-                Reach.of(cluster).withTls(cluster.caFile(), text, cluster.clientKeyFile()),
+                Reach.withTls(Reach.of(cluster), cluster.caFile(), text, cluster.clientKeyFile()),
                 text + " cannot be used (there is no certificate; expected PEM in UTF-8)");
         told(
-                Reach.of(cluster).withTls(cluster.caFile(), cluster.clientCertificateFile(), text),
+                Reach.withTls(Reach.of(cluster), cluster.caFile(), cluster.clientCertificateFile(), text),
                 text + " cannot be used (there is no private key; expected PEM in UTF-8)");
         Path encrypted = Files.writeString(
                 temp.resolve("encrypted"),
                 "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----");
         told(
-                Reach.of(cluster).withTls(cluster.caFile(), cluster.clientCertificateFile(), encrypted),
+                Reach.withTls(Reach.of(cluster), cluster.caFile(), cluster.clientCertificateFile(), encrypted),
                 "the private key is encrypted");
         Authority another = Authority.create("another");
         Path key = Files.writeString(temp.resolve("another"), another.self().keyPem());
         told(
-                Reach.of(cluster).withTls(cluster.caFile(), cluster.clientCertificateFile(), key),
+                Reach.withTls(Reach.of(cluster), cluster.caFile(), cluster.clientCertificateFile(), key),
                 "is not the key of the certificate in " + cluster.clientCertificateFile());
     }
 
@@ -259,7 +259,7 @@ class ConnectionErrorsTest {
     private EtcdAccess shows(Identity identity) throws IOException {
         Path certificate = Files.writeString(temp.resolve("crt"), identity.certificatePem());
         Path key = Files.writeString(temp.resolve("key"), identity.keyPem());
-        return Reach.of(cluster).withTls(cluster.caFile(), certificate, key);
+        return Reach.withTls(Reach.of(cluster), cluster.caFile(), certificate, key);
     }
 
     private static void told(EtcdAccess access, String text) {

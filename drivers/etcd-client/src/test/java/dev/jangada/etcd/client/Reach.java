@@ -2,7 +2,9 @@ package dev.jangada.etcd.client;
 
 import dev.jangada.lab.EtcdCluster;
 import dev.jangada.lab.EtcdMember;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** How to come into a cluster of the lab. */
 final class Reach {
@@ -16,9 +18,26 @@ final class Reach {
 
     /** The same at other addresses. */
     static EtcdAccess to(EtcdCluster cluster, String... urls) {
-        return EtcdAccess.to(List.of(urls).stream()
+        return withTls(
+                EtcdAccess.to(List.of(urls).stream()
                         .map(url -> Endpoint.of(url, true))
-                        .toList())
-                .withTls(cluster.caFile(), cluster.clientCertificateFile(), cluster.clientKeyFile());
+                        .toList()),
+                cluster.caFile(),
+                cluster.clientCertificateFile(),
+                cluster.clientKeyFile());
+    }
+
+    /** The same access with a client certificate. */
+    static EtcdAccess withTls(EtcdAccess access, Path authority, Path certificate, Path key) {
+        return new EtcdAccess(
+                access.endpoints(),
+                Optional.of(authority),
+                Optional.of(certificate),
+                Optional.of(key),
+                access.login(),
+                access.connectTimeout(),
+                access.answerTimeout(),
+                access.compareHashes(),
+                access.tunnel());
     }
 }

@@ -173,16 +173,7 @@ public final class EtcdFile implements AutoCloseable {
      * Computes a summary of the database, which reads all of it once, but does not verify the checksum. Hash, size and
      * page usage are those of the original file, even if newer log entries were applied.
      *
-     * @param slashes number of slashes in the key prefixes by which live keys are counted
-     */
-    public DatabaseStatus status(int slashes) {
-        return status(KeyGrouping.bySlashes(slashes));
-    }
-
-    /**
-     * Computes a summary of the database with another grouping of live keys.
-     *
-     * @param sorting determines the prefixes by which live keys are counted
+     * @param sorting the groups in which live keys are counted
      */
     public DatabaseStatus status(KeyGrouping sorting) {
         DatabaseStatus status = DatabaseStatus.of(bolt, sorting);

@@ -1,5 +1,6 @@
 package dev.jangada.etcd.storage;
 
+import dev.jangada.etcd.storage.mvcc.KeyGrouping;
 import dev.jangada.etcd.storage.mvcc.KeyState;
 import dev.jangada.etcd.storage.mvcc.Mvcc;
 import dev.jangada.etcd.storage.restore.EtcdRestore;
@@ -24,8 +25,8 @@ final class BigFileWork {
         long keys = Long.parseLong(arguments[2]);
         try (EtcdFile file = EtcdFile.open(Path.of(arguments[0]), OpenOptions.defaults())) {
             print("verify", file.verify(10).faults().size());
-            print("status", file.status(3).hash());
-            print("keys", file.status(3).liveKeys());
+            print("status", file.status(KeyGrouping.bySlashes(3)).hash());
+            print("keys", file.status(KeyGrouping.bySlashes(3)).liveKeys());
             Mvcc mvcc = file.mvcc();
             print("hashkv", mvcc.hashKv(0).hash());
             long revision = mvcc.currentRevision();

@@ -7,6 +7,7 @@ import dev.jangada.etcd.storage.bolt.BoltFile;
 import dev.jangada.etcd.storage.bolt.BoltWriter;
 import dev.jangada.etcd.storage.bolt.Bucket;
 import dev.jangada.etcd.storage.mvcc.HashKv;
+import dev.jangada.etcd.storage.mvcc.KeyGrouping;
 import dev.jangada.etcd.storage.mvcc.KeyRecord;
 import dev.jangada.etcd.storage.mvcc.MemberRecord;
 import dev.jangada.etcd.storage.restore.EtcdRestoreOptions;
@@ -71,7 +72,8 @@ class EtcdFileTest {
                         .satisfies(fault -> assertThat(fault.in(Locale.ENGLISH)).contains("has " + length + " bytes"));
                 // What is there can be read in need.
                 assertThat(odd.mvcc().currentRevision()).isEqualTo(8);
-                assertThat(odd.status(3).usage().physical()).isEqualTo(Math.max(snapshot.length, length) - 32);
+                assertThat(odd.status(KeyGrouping.bySlashes(3)).usage().physical())
+                        .isEqualTo(Math.max(snapshot.length, length) - 32);
             }
         }
         // Nobody can tell that this was more than a member's own file.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.jangada.etcd.storage.bolt.BoltCheck;
 import dev.jangada.etcd.storage.bolt.BoltWriter;
+import dev.jangada.etcd.storage.mvcc.KeyGrouping;
 import dev.jangada.etcd.storage.mvcc.KeyRecord;
 import dev.jangada.etcd.storage.mvcc.RecordEncoder;
 import dev.jangada.problem.ExitCode;
@@ -136,7 +137,7 @@ final class FuzzWork {
             assertThat(file.mvcc().history("/registry/pods/a/1".getBytes(StandardCharsets.UTF_8)))
                     .isNotNull();
             assertThat(file.mvcc().hashKv(0).hashRevision()).isEqualTo(revision);
-            return file.status(3).hash();
+            return file.status(KeyGrouping.bySlashes(3)).hash();
         } catch (Problem problem) {
             assertThat(problem.exitCode()).isEqualTo(ExitCode.CORRUPT);
             return 0;

@@ -91,7 +91,7 @@ class MemberDatabaseTest {
         }
         try (EtcdFile read = EtcdFile.open(folder, options());
                 BoltFile lies = BoltFile.open(db, false)) {
-            DatabaseStatus status = read.status(3);
+            DatabaseStatus status = read.status(KeyGrouping.bySlashes(3));
             DatabaseStatus own = DatabaseStatus.of(lies, KeyGrouping.bySlashes(3));
             assertThat(status.revision()).isEqualTo(16);
             assertThat(own.revision()).isEqualTo(12);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.etcd.storage.mvcc.AlarmRecord;
 import dev.jangada.etcd.storage.mvcc.DatabaseStatus;
+import dev.jangada.etcd.storage.mvcc.KeyGrouping;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.EtcdCluster;
 import dev.jangada.lab.EtcdGateway;
@@ -60,10 +61,10 @@ class RealEtcdTest {
                 if (canHash(etcd, middle)) {
                     assertThat(file.mvcc().hashKv(middle)).isEqualTo(Answers.hashKv(etcd, etcd.member(0), middle));
                 }
-                assertThat(file.status(1).cluster().alarms())
+                assertThat(file.status(KeyGrouping.bySlashes(1)).cluster().alarms())
                         .extracting(AlarmRecord::kind)
                         .containsExactly(AlarmRecord.Kind.NOSPACE);
-                compareStatus(etcd, file.status(1), snapshot);
+                compareStatus(etcd, file.status(KeyGrouping.bySlashes(1)), snapshot);
             }
         }
     }

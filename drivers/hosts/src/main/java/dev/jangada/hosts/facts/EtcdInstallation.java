@@ -1,8 +1,6 @@
 package dev.jangada.hosts.facts;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -98,18 +96,6 @@ public record EtcdInstallation(
     /** The URL under which a client on the host reaches it; etcd's own default if none is set. */
     public String clientUrl() {
         return clientUrls().stream().findFirst().orElse("http://localhost:2379");
-    }
-
-    /** The peer URLs of all members by their names, as they were when this member was made. */
-    public Map<String, String> initialCluster() {
-        var members = new LinkedHashMap<String, String>();
-        for (String member : values("initial-cluster")) {
-            int equals = member.indexOf('=');
-            if (equals > 0) {
-                members.putIfAbsent(member.substring(0, equals), member.substring(equals + 1));
-            }
-        }
-        return members;
     }
 
     /** The certificate that it shows to clients. */

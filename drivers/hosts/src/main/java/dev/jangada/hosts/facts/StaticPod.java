@@ -71,17 +71,6 @@ public record StaticPod(
         flags = Map.copyOf(flags);
     }
 
-    /** A Pod that mounts nothing, and whose log mentions no dead backend. */
-    public StaticPod(
-            String name,
-            List<String> manifests,
-            Map<String, String> flags,
-            State state,
-            int restarts,
-            Optional<String> lastError) {
-        this(name, manifests, flags, state, restarts, lastError, false, List.of());
-    }
-
     /** The manifest that kubelet runs: of several, the last one in alphabetical order. */
     public String manifest() {
         return manifests.getLast();

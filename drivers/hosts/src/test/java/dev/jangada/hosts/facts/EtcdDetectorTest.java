@@ -59,8 +59,8 @@ class EtcdDetectorTest {
         assertThat(etcd.dataDirectory()).isEqualTo("/var/lib/etcd");
         assertThat(etcd.peerUrls()).containsExactly("https://10.0.0.11:2380");
         assertThat(etcd.clientUrls()).containsExactly("https://10.0.0.11:2379");
-        assertThat(etcd.initialCluster())
-                .containsEntry("etcd3", "https://10.0.0.13:2380")
+        assertThat(etcd.value("initial-cluster").orElseThrow().split(","))
+                .contains("etcd3=https://10.0.0.13:2380")
                 .hasSize(3);
         assertThat(etcd.serverFiles()).contains(MEMBER);
         assertThat(etcd.peerFiles()).contains(MEMBER);

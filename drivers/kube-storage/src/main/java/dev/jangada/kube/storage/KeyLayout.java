@@ -45,7 +45,7 @@ public final class KeyLayout {
 
     private final List<String> prefixes;
 
-    private KeyLayout(List<String> prefixes) {
+    KeyLayout(List<String> prefixes) {
         this.prefixes = List.copyOf(prefixes);
     }
 
@@ -91,11 +91,6 @@ public final class KeyLayout {
 
     private static boolean isBuiltin(ResourceKind kind) {
         return BuiltinKinds.all().stream().anyMatch(each -> each.groupKind().equals(kind.groupKind()));
-    }
-
-    /** Creates a layout with given prefixes, without trailing slashes. */
-    static KeyLayout under(List<String> prefixes) {
-        return new KeyLayout(prefixes);
     }
 
     /** Returns the layout with all known prefixes, for keys that are seen one at a time. */

@@ -24,9 +24,4 @@ public record StoredObject(KubeObject object, boolean knownKind, List<UnknownFie
                 ? unknown.stream().map(UnknownField::toString).distinct().toList()
                 : List.of(object.apiVersion() + " " + object.kind());
     }
-
-    /** Whether the object is incomplete, so that it must not be restored without confirmation. */
-    public boolean partial() {
-        return !object.missing().isEmpty();
-    }
 }

@@ -157,8 +157,9 @@ final class EtcdSourceTest {
 
             assertThat(source.stored(kind(source, "newthings"), "shop", "b")
                             .orElseThrow()
-                            .partial())
-                    .isTrue();
+                            .object()
+                            .missing())
+                    .isNotEmpty();
         }
     }
 

@@ -42,7 +42,7 @@ class KeyDirectoriesTest {
     })
     void isWhereTheResourceEnds(String key, String directory) {
         assertThat(of(Optional.empty(), key)).isEqualTo(directory);
-        KeyLayout layout = KeyLayout.under(KeyLayout.KNOWN_PREFIXES);
+        KeyLayout layout = new KeyLayout(KeyLayout.KNOWN_PREFIXES);
         if (directory.endsWith("/")) {
             layout.locate(key)
                     .ifPresent(place -> assertThat(directory)

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("etcd")
 final class KeyLayoutTest {
 
-    private static final KeyLayout LAYOUT = KeyLayout.under(List.of("/registry"));
+    private static final KeyLayout LAYOUT = new KeyLayout(List.of("/registry"));
 
     @ParameterizedTest
     @CsvSource({

@@ -25,11 +25,6 @@ public record LockDocument(
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** A lock as restic writes it. */
-    public LockDocument(Instant time, boolean exclusive, String host, String user, long pid, int uid, int gid) {
-        this(time, exclusive, host, user, pid, uid, gid, false);
-    }
-
     /** Returns a copy with another time. */
     public LockDocument at(Instant now) {
         return new LockDocument(now, exclusive, host, user, pid, uid, gid, lease);

@@ -1,7 +1,6 @@
 package dev.jangada.repository.read;
 
 import dev.jangada.concurrent.Workers;
-import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.CachingBackend;
 import dev.jangada.repository.backend.FileKind;
@@ -10,7 +9,6 @@ import dev.jangada.repository.documents.EncryptedFiles;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.Snapshot;
-import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.repository.record.RecordOfSnapshots;
 import java.lang.ref.SoftReference;
 import java.time.Instant;
@@ -19,7 +17,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -138,25 +135,5 @@ public final class Snapshots {
         } catch (MalformedException e) {
             throw files.damaged(FileKind.SNAPSHOT, id, e);
         }
-    }
-
-    /**
-     * Finds a snapshot by the first digits of its ID.
-     *
-     * @param prefix hexadecimal digits
-     * @throws Problem if none or several match
-     */
-    public Id resolve(String prefix) {
-        List<Id> found = ids().stream()
-                .filter(id -> !prefix.isEmpty() && id.toString().startsWith(prefix))
-                .toList();
-        if (found.size() == 1) {
-            return found.getFirst();
-        }
-        throw new Problem(
-                ExitCode.USAGE,
-                found.isEmpty() ? RepositoryMessage.SNAPSHOT_NOT_FOUND : RepositoryMessage.SNAPSHOT_AMBIGUOUS,
-                files.backend().location(),
-                prefix);
     }
 }

@@ -243,7 +243,7 @@ class LocksTest {
         for (boolean exclusive : new boolean[] {false, true}) {
             files.save(
                     FileKind.LOCK,
-                    new LockDocument(NOW, exclusive, self.host(), self.user(), dead.pid(), 0, 0).bytes());
+                    new LockDocument(NOW, exclusive, self.host(), self.user(), dead.pid(), 0, 0, false).bytes());
             assertThat(at(NOW).unlock(false)).isZero();
             assertThatThrownBy(() -> at(NOW).lockExclusive()).hasMessageContaining("(PID " + dead.pid() + ")");
         }

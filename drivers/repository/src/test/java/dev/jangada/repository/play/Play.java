@@ -1,6 +1,7 @@
 package dev.jangada.repository.play;
 
 import dev.jangada.concurrent.Backoff;
+import dev.jangada.repository.Keys;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
@@ -13,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -61,5 +64,11 @@ public final class Play {
     public static Function<Id, Snapshot> snapshot(String tag) {
         return tree -> new Snapshot(
                 Instant.now(), tree, Optional.empty(), List.of("/"), "raft", "me", List.of(tag), "jangada test");
+    }
+
+    /** Replaces the key that has opened a repository, in the steps that the product takes. */
+    public static void changePassphrase(Keys keys, char[] passphrase) {
+        keys.requireRemovable();
+        keys.finish(keys.beginChange(passphrase, OffsetDateTime.now(ZoneOffset.UTC)));
     }
 }

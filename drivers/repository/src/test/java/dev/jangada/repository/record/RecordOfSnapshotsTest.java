@@ -346,7 +346,11 @@ class RecordOfSnapshotsTest {
         try (Repository from =
                         Repository.open(wrong, Play.passphrase(), Play.options().withCache(folder.resolve("cache")));
                 Repository to = Play.init(folder.resolve("copy"))) {
-            assertThat(from.copyTo(to, List.of(id), _ -> {}).snapshots()).hasSize(1);
+            assertThat(from.copyTo(to, List.of(id), _ -> {}, (_, damage) -> {
+                                throw damage;
+                            })
+                            .snapshots())
+                    .hasSize(1);
         }
         assertThat(isNextEmpty).isFalse();
     }

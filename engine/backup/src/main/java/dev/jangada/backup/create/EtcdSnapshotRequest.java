@@ -31,10 +31,4 @@ public record EtcdSnapshotRequest(
 
     /** A program, or the SQLite database on a host. */
     public record FromProducer(SnapshotProducer producer) implements Source {}
-
-    /** A request to a running etcd. */
-    public EtcdSnapshotRequest(
-            EtcdClient client, Optional<Endpoint> from, EncryptionConfiguration encryption, Optional<String> prefix) {
-        this(new FromEtcd(client, from), encryption, prefix, Optional.empty());
-    }
 }

@@ -13,9 +13,4 @@ public record EncryptedValues(long count, long decrypted, Optional<String> confi
 
     /** Nothing is encrypted. */
     public static final EncryptedValues NONE = new EncryptedValues(0, 0, Optional.empty());
-
-    /** Whether the backup has the keys for all of them. */
-    public boolean isReadable() {
-        return decrypted == count;
-    }
 }

@@ -4,10 +4,10 @@ import static dev.jangada.backup.moment.RecordedEtcd.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.format.EncryptedValues;
+import dev.jangada.backup.play.BackupRequests;
 import dev.jangada.backup.read.EtcdReadOptions;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.KubeObject;
@@ -198,7 +198,7 @@ final class MomentSourceTest extends WithRecordedEtcd {
                 """.getBytes(StandardCharsets.UTF_8));
         FakeSource api = new FakeSource().add(KubeObject.of(object("example.com/v1", "Widget", "shop", "a", "1")));
         cluster.record(request ->
-                BackupRequest.of(request.cluster(), request.etcd(), Optional.of(api), "test", request.workFolder()));
+                BackupRequests.of(request.cluster(), request.etcd(), Optional.of(api), "test", request.workFolder()));
         cluster.configMap("settings", "1");
         MomentSource source = cluster.newest();
 
@@ -212,8 +212,8 @@ final class MomentSourceTest extends WithRecordedEtcd {
 
     @Test
     void aLimitedBackupLimitsTheChanges() {
-        cluster.record(
-                request -> request.withSelection(Selection.ALL.withNamespaces(List.of(Glob.of("shop")), List.of())));
+        cluster.record(request -> BackupRequests.withSelection(
+                request, Selection.ALL.withNamespaces(List.of(Glob.of("shop")), List.of())));
         cluster.configMap("inside", "1");
         cluster.put("/registry/configmaps/bank/outside", object("v1", "ConfigMap", "bank", "outside", "1"));
 

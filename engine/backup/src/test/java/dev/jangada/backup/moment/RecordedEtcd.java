@@ -7,6 +7,7 @@ import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.play.BackupRequests;
 import dev.jangada.backup.play.PlainRepository;
 import dev.jangada.backup.read.EtcdReadOptions;
 import dev.jangada.etcd.client.Endpoint;
@@ -120,9 +121,12 @@ final class RecordedEtcd implements AutoCloseable {
 
     /** Takes a backup that the recorder does not know. */
     CreatedBackup backup(UnaryOperator<BackupRequest> choices) {
-        var snapshot =
-                new EtcdSnapshotRequest(client, Optional.empty(), EncryptionConfiguration.NONE, Optional.empty());
-        return backups.create(choices.apply(BackupRequest.of(
+        var snapshot = new EtcdSnapshotRequest(
+                new EtcdSnapshotRequest.FromEtcd(client, Optional.empty()),
+                EncryptionConfiguration.NONE,
+                Optional.empty(),
+                Optional.empty());
+        return backups.create(choices.apply(BackupRequests.of(
                 CLUSTER, Optional.of(snapshot), Optional.empty(), "jangada test", options.workFolder())));
     }
 

@@ -76,10 +76,13 @@ public final class Shore {
 
     /** A backup of either or both. */
     public BackupRequest order(Optional<EtcdClient> etcd, Optional<LiveSource> live) {
-        return BackupRequest.of(
+        return BackupRequests.of(
                 CLUSTER,
                 etcd.map(client -> new EtcdSnapshotRequest(
-                        client, Optional.empty(), EncryptionConfiguration.NONE, Optional.empty())),
+                        new EtcdSnapshotRequest.FromEtcd(client, Optional.empty()),
+                        EncryptionConfiguration.NONE,
+                        Optional.empty(),
+                        Optional.empty())),
                 live.map(source -> source),
                 "jangada test",
                 work());

@@ -2,9 +2,9 @@ package dev.jangada.backup.record;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.changes.ChangeLog;
-import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
+import dev.jangada.backup.play.BackupRequests;
 import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.client.EtcdAccess;
 import dev.jangada.etcd.client.EtcdClient;
@@ -79,10 +79,13 @@ final class RunningRecorder implements RecorderListener, AutoCloseable {
 
     private CreatedBackup backUp(EtcdAccess access, Path folder) {
         try (EtcdClient client = EtcdClient.open(access)) {
-            var snapshot =
-                    new EtcdSnapshotRequest(client, Optional.empty(), EncryptionConfiguration.NONE, Optional.empty());
+            var snapshot = new EtcdSnapshotRequest(
+                    new EtcdSnapshotRequest.FromEtcd(client, Optional.empty()),
+                    EncryptionConfiguration.NONE,
+                    Optional.empty(),
+                    Optional.empty());
             return new Backups(repository)
-                    .create(BackupRequest.of(
+                    .create(BackupRequests.of(
                             CLUSTER, Optional.of(snapshot), Optional.empty(), "test", folder.resolve("work")));
         }
     }

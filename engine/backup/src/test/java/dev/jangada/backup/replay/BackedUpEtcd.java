@@ -1,11 +1,11 @@
 package dev.jangada.backup.replay;
 
 import dev.jangada.backup.Backups;
-import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
 import dev.jangada.backup.etcd.WorkingSnapshot;
 import dev.jangada.backup.format.EtcdSnapshotInfo;
+import dev.jangada.backup.play.BackupRequests;
 import dev.jangada.backup.play.PlainRepository;
 import dev.jangada.backup.read.BackupEtcdSnapshot;
 import dev.jangada.etcd.client.Endpoint;
@@ -51,9 +51,12 @@ final class BackedUpEtcd implements AutoCloseable {
         try (EtcdClient client =
                 EtcdClient.open(EtcdAccess.to(List.of(Endpoint.of(etcd.member(0).endpoint(), false))))) {
             var request = new EtcdSnapshotRequest(
-                    client, Optional.empty(), EncryptionConfiguration.NONE, Optional.of("/registry"));
+                    new EtcdSnapshotRequest.FromEtcd(client, Optional.empty()),
+                    EncryptionConfiguration.NONE,
+                    Optional.of("/registry"),
+                    Optional.empty());
             return new Backups(repository)
-                    .create(BackupRequest.of(CLUSTER, Optional.of(request), Optional.empty(), "jangada test", work));
+                    .create(BackupRequests.of(CLUSTER, Optional.of(request), Optional.empty(), "jangada test", work));
         }
     }
 

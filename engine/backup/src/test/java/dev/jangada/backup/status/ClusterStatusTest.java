@@ -223,9 +223,16 @@ class ClusterStatusTest {
             List<EtcdMember> others = cluster.members().stream()
                     .filter(member -> !member.equals(leader))
                     .toList();
-            EtcdAccess one = EtcdAccess.to(List.of(Endpoint.of(leader.endpoint(), true)))
-                    .withTls(cluster.caFile(), cluster.clientCertificateFile(), cluster.clientKeyFile())
-                    .withTimeouts(Duration.ofSeconds(5), Duration.ofSeconds(10));
+            EtcdAccess one = new EtcdAccess(
+                    List.of(Endpoint.of(leader.endpoint(), true)),
+                    Optional.of(cluster.caFile()),
+                    Optional.of(cluster.clientCertificateFile()),
+                    Optional.of(cluster.clientKeyFile()),
+                    Optional.empty(),
+                    Duration.ofSeconds(5),
+                    Duration.ofSeconds(10),
+                    true,
+                    Optional.empty());
             ClusterStatus good = ClusterStatus.of(order(Optional.empty(), Optional.of(one)), Clock.systemUTC());
             assertThat(good.etcd().orElseThrow().members()).hasSize(3).allMatch(EtcdStatus.EtcdMember::healthy);
             assertThat(good.certificates())

@@ -102,7 +102,9 @@ class ControlPlaneFindingsTest {
                 Map.of(),
                 StaticPod.State.EXITED,
                 3,
-                Optional.of("Error: unknown flag")));
+                Optional.of("Error: unknown flag"),
+                false,
+                List.of()));
         assertThat(codes(findings()))
                 .containsExactly("manifest-duplicate", "manifest-missing", "etcd-address-missing", "pod-exited");
         assertThat(findings().getLast().sentence())

@@ -3,8 +3,8 @@ package dev.jangada.backup.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.Backups;
-import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.format.AgeLimit;
+import dev.jangada.backup.play.BackupRequests;
 import dev.jangada.backup.play.PlainRepository;
 import dev.jangada.kube.model.NamespacedName;
 import dev.jangada.kube.model.ResourceKind;
@@ -73,7 +73,7 @@ class MissingObjectsTest {
 
     private void backUp(FakeSource source) {
         var _ = new Backups(repository)
-                .create(BackupRequest.of("production", Optional.empty(), Optional.of(source), "test", folder));
+                .create(BackupRequests.of("production", Optional.empty(), Optional.of(source), "test", folder));
     }
 
     private ClusterStatus status(FakeSource live) {

@@ -70,11 +70,6 @@ public final class ProgramSource {
         return new ProgramSource(program, new NodePrograms(program, node, Optional.of(plain))::copy);
     }
 
-    /** Which program it is. */
-    public Program program() {
-        return program;
-    }
-
     /**
      * Copies the program into a sandbox, next to any other version, and checks that it runs there.
      *

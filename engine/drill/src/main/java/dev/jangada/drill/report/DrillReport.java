@@ -78,11 +78,6 @@ public record DrillReport(
         return results.stream().filter(result -> result.state() == state).toList();
     }
 
-    /** The time of all steps. It covers one etcd member and one API server, so it is not the time of a recovery. */
-    public Duration duration() {
-        return steps.stream().map(StepTime::time).reduce(Duration.ZERO, Duration::plus);
-    }
-
     /** This report with another statement. */
     public DrillReport with(CheckResult result) {
         List<CheckResult> all =

@@ -250,11 +250,6 @@ public final class Sandbox implements AutoCloseable {
         require("ping");
     }
 
-    /** The sum of the peak resident memory of the running programs, in bytes; 0 if the machine does not tell. */
-    public long peakMemory() {
-        return require("peaks").lines().mapToLong(Long::parseLong).sum() << 10;
-    }
-
     private static List<String> words(List<String> first, List<String> rest) {
         var words = new ArrayList<>(first);
         words.addAll(rest);

@@ -187,11 +187,6 @@ do_oom_kills() {
   echo $(($(sed -n 's/^oom_kill //p' /proc/vmstat) + 0 - ${earlier_kills:-0}))
 }
 
-# Prints the peak resident memory of each running process, in KiB.
-do_peaks() {
-  cat "$root"/proc/[0-9]*/status 2>/dev/null | sed -n 's/^VmHWM:[^0-9]*\([0-9]*\).*/\1/p'
-}
-
 verify_namespaces
 start_loopback
 build_root

@@ -135,7 +135,6 @@ final class LocalSandboxTest {
             assertThat(version(other.endpoint(2379))).contains("etcdserver");
             startEtcd(one);
             assertThat(version(one.endpoint(2379))).contains("etcdserver");
-            assertThat(one.peakMemory()).isGreaterThan(1 << 20);
         }
     }
 

@@ -108,7 +108,7 @@ final class RecentUpgradeTest {
                     spec: {}
                     """))));
 
-            DrillPlace place = DrillPlace.local(
+            DrillPlace place = DrillLab.localPlace(
                     ProgramSource.file(Program.ETCD, Parts.path("etcd-3.5")),
                     ProgramSource.file(Program.API_SERVER, Parts.path(CURRENT)),
                     Duration.ofMinutes(10));

@@ -54,11 +54,6 @@ public record KubesprayRelease(
                 later, "", ansible + "+", python.replaceFirst("-.*", "-3.99"), kubernetes, kubernetesVersions, etcd);
     }
 
-    /** Whether it can install a version of Kubernetes. */
-    public boolean installs(VersionNumber kubernetesVersion) {
-        return kubernetesVersions.stream().anyMatch(range -> range.contains(kubernetesVersion));
-    }
-
     /** The version of etcd that it installs with a version of Kubernetes. */
     public Optional<VersionNumber> etcdFor(VersionNumber kubernetesVersion) {
         return Optional.ofNullable(etcd.get(kubernetesVersion.minor()));

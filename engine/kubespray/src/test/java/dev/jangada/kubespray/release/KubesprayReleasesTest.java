@@ -36,7 +36,7 @@ class KubesprayReleasesTest {
     @Test
     void eachReleaseInstallsItsDefaultWithAnEtcd() {
         assertThat(KubesprayReleases.all()).isNotEmpty().allSatisfy(release -> {
-            assertThat(release.installs(release.kubernetes())).isTrue();
+            assertThat(release.kubernetesVersions()).anyMatch(range -> range.contains(release.kubernetes()));
             assertThat(release.etcdFor(release.kubernetes())).isPresent();
             assertThat(release.commit()).matches("[0-9a-f]{40}");
         });

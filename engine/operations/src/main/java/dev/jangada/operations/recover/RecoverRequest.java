@@ -21,10 +21,6 @@ public record RecoverRequest(
         boolean restoresVolumes,
         boolean isForced) {
 
-    /** Leaves all decisions to the planner. */
-    public static final RecoverRequest DEFAULT =
-            new RecoverRequest(Optional.empty(), List.of(), false, Optional.empty(), true, false);
-
     private static final String HOST_PREFIX = "host:";
 
     public RecoverRequest {

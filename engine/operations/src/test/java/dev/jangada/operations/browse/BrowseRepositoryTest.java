@@ -3,11 +3,11 @@ package dev.jangada.operations.browse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.Backups;
-import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.lab.source.FakeSource;
+import dev.jangada.operations.BackupRequests;
 import dev.jangada.operations.browse.VolumeInventory.State;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -188,9 +188,10 @@ class BrowseRepositoryTest {
         var objects = new FakeSource("live:cais").add("""
         {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"settings","namespace":"shop"}}""");
         return new Backups(repository)
-                .create(BackupRequest.of(
-                                CLUSTER, Optional.empty(), Optional.of(objects), TOOL, directory.resolve("tmp"))
-                        .withClock(Clock.fixed(time, ZoneOffset.UTC)))
+                .create(BackupRequests.withClock(
+                        BackupRequests.of(
+                                CLUSTER, Optional.empty(), Optional.of(objects), TOOL, directory.resolve("tmp")),
+                        Clock.fixed(time, ZoneOffset.UTC)))
                 .backup();
     }
 

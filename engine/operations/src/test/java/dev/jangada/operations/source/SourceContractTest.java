@@ -3,12 +3,12 @@ package dev.jangada.operations.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.Backups;
-import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.moment.UnrecordedChanges;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.lab.EtcdCluster;
 import dev.jangada.lab.source.FakeSource;
 import dev.jangada.lab.source.ObjectSourceContract;
+import dev.jangada.operations.BackupRequests;
 import dev.jangada.operations.access.BackupFinder;
 import dev.jangada.operations.access.ClusterAccess;
 import dev.jangada.operations.access.ClusterOverrides;
@@ -106,7 +106,7 @@ final class SourceContractTest {
             try (Repository repository =
                     setup.repository().init(PASSPHRASE.toCharArray()).repository()) {
                 var _ = new Backups(repository)
-                        .create(BackupRequest.of("test", Optional.empty(), Optional.of(objects), "test", folder));
+                        .create(BackupRequests.of("test", Optional.empty(), Optional.of(objects), "test", folder));
             }
             setup.person().answering(PASSPHRASE);
             return setup.open("backup:latest");

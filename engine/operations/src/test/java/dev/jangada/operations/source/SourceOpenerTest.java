@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.Backups;
-import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.moment.UnrecordedChanges;
 import dev.jangada.kube.cluster.restore.RestoreFlag;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
@@ -16,6 +15,7 @@ import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.lab.source.FakeSource;
+import dev.jangada.operations.BackupRequests;
 import dev.jangada.operations.access.BackupFinder;
 import dev.jangada.operations.access.ClusterAccess;
 import dev.jangada.operations.access.ClusterOverrides;
@@ -111,7 +111,7 @@ class SourceOpenerTest {
         try (Repository open = repository.open();
                 ObjectSource objects = sources.open(SourceName.parse("dump:" + folder.resolve("objects.yaml")))) {
             new Backups(open)
-                    .create(BackupRequest.of("production", Optional.empty(), Optional.of(objects), "test", folder));
+                    .create(BackupRequests.of("production", Optional.empty(), Optional.of(objects), "test", folder));
         }
         person.answering(PASSPHRASE);
         try (SourcePair both = sources.openBoth(SourceName.StoredBackup.LATEST, SourceName.StoredBackup.LATEST)) {
@@ -131,7 +131,7 @@ class SourceOpenerTest {
         try (Repository open = repository.init(PASSPHRASE.toCharArray()).repository()) {
             var backups = new Backups(open);
             for (FakeSource objects : List.of(namespaces("shop", "billing"), namespaces("billing"))) {
-                backups.create(BackupRequest.of("production", Optional.empty(), Optional.of(objects), "test", folder));
+                backups.create(BackupRequests.of("production", Optional.empty(), Optional.of(objects), "test", folder));
             }
             older = backups.list(Optional.empty()).getFirst().sourceName();
         }

@@ -6,7 +6,6 @@ import dev.jangada.hosts.pki.ClusterPki;
 import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.hosts.procedure.ProcedureListener;
 import dev.jangada.hosts.procedure.ProcedureRunner;
-import dev.jangada.hosts.procedure.ProcedureStore;
 import dev.jangada.kube.cluster.KubeconfigContext;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
@@ -17,7 +16,6 @@ import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.recovery.proof.Evidence;
 import dev.jangada.recovery.proof.Waiting;
 import dev.jangada.recovery.source.SourceFiles;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,11 +53,6 @@ public final class Recovery {
                 new Waiting(listener::waits),
                 kubeconfigs);
         this.runner = new ProcedureRunner(context, hosts, folder, listener);
-    }
-
-    /** The recoveries that were run from this workstation, in a directory. */
-    public static ProcedureStore<RecoveryPlan> store(Path directory) {
-        return new ProcedureStore<>(directory, Recovery::readPlan);
     }
 
     /** Reads a stored plan, as a {@link ProcedurePlan.Reader}. */

@@ -105,7 +105,9 @@ class DataChecksTest {
                     apiServerFlags,
                     StaticPod.State.RUNNING,
                     0,
-                    Optional.empty()));
+                    Optional.empty(),
+                    false,
+                    List.of()));
         });
     }
 

@@ -17,6 +17,7 @@ import dev.jangada.hosts.procedure.PlanTarget;
 import dev.jangada.hosts.procedure.PlannedStep;
 import dev.jangada.hosts.procedure.ProcedureListener;
 import dev.jangada.hosts.procedure.ProcedureState;
+import dev.jangada.hosts.procedure.ProcedureStore;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.FakeHost;
@@ -130,7 +131,7 @@ class InterruptedStepsTest {
 
     /** A folder with new data, as if it had been written already. */
     private JournalFolder begin(String machine) throws IOException {
-        JournalFolder of = Recovery.store(folder.resolve(machine)).create();
+        JournalFolder of = new ProcedureStore<>(folder.resolve(machine), Recovery::readPlan).create();
         Files.createDirectory(of.path().resolve("data"));
         for (String name : List.of("a", "b")) {
             Path member = of.path().resolve("new").resolve(name).resolve("member");
@@ -193,7 +194,7 @@ class InterruptedStepsTest {
         assertThat(fake("a").path(DATABASE)).hasContent("new");
         assertThat(fake("a").path("/units/kubelet.service")).hasContent("inactive");
         runUntil(StepType.COMPARE_DATA, plan, first);
-        JournalFolder second = Recovery.store(folder.resolve("other")).adopt(plan);
+        JournalFolder second = new ProcedureStore<>(folder.resolve("other"), Recovery::readPlan).adopt(plan);
         runUntil(StepType.COMPARE_DATA, plan, second);
         Map<String, List<String>> kept =
                 recovery(plan, second, StepType.UNLOCK).abort().kept();
@@ -251,7 +252,7 @@ class InterruptedStepsTest {
         runUntil(
                 StepType.START_ETCD,
                 plan,
-                Recovery.store(folder.resolve("other")).adopt(plan));
+                new ProcedureStore<>(folder.resolve("other"), Recovery::readPlan).adopt(plan));
 
         assertThat(volume("shop/db").resolve("sub/file")).hasContent("whole");
         assertThat(volumes.written).containsExactly("shop/db", "shop/web.v2", "shop/db");
@@ -333,7 +334,7 @@ class InterruptedStepsTest {
     @Test
     void ofTwoRecoveriesThatBeginTogetherEachCanBeUndone() throws IOException {
         JournalFolder one = begin("one");
-        RecoveryPlan other = plan(Recovery.store(folder.resolve("other")).create(), "b");
+        RecoveryPlan other = plan(new ProcedureStore<>(folder.resolve("other"), Recovery::readPlan).create(), "b");
         RecoveryPlan renamed = new RecoveryPlan(
                 "20260101-000000-001",
                 other.type(),
@@ -356,7 +357,7 @@ class InterruptedStepsTest {
         runUntil(
                 StepType.STOP_CONTROL_PLANE,
                 renamed,
-                Recovery.store(folder.resolve("other")).adopt(renamed));
+                new ProcedureStore<>(folder.resolve("other"), Recovery::readPlan).adopt(renamed));
         RecoveryPlan plan = plan(one, "a", "b");
         assertThatThrownBy(() -> recovery(plan, one, StepType.UNLOCK).run())
                 .hasMessageContaining("another procedure has locked this host: " + renamed.id());
@@ -408,7 +409,7 @@ class InterruptedStepsTest {
 
     @Test
     void damagedDataIsNamedByItsHostAndCanBeAborted() throws IOException {
-        JournalFolder of = Recovery.store(folder.resolve("one")).create();
+        JournalFolder of = new ProcedureStore<>(folder.resolve("one"), Recovery::readPlan).create();
         RecoveryPlan plan = plan(of, "a", "b");
         fake("a").write("/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal", "log");
         assertThatThrownBy(() -> recovery(plan, of, StepType.UNLOCK).run())

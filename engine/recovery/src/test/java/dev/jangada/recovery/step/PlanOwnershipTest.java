@@ -43,7 +43,7 @@ class PlanOwnershipTest {
     private Path folder;
 
     private ProcedureStore<RecoveryPlan> local() {
-        return Recovery.store(folder.resolve("recoveries"));
+        return new ProcedureStore<>(folder.resolve("recoveries"), Recovery::readPlan);
     }
 
     /** A cluster of one host, {@code node1}, whose files are in the folder of that disk. */

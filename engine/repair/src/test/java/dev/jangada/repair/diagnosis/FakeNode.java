@@ -87,7 +87,9 @@ public final class FakeNode {
                                 pod.equals(StaticPod.API_SERVER) ? Map.of("advertise-address", address) : Map.of(),
                                 StaticPod.State.RUNNING,
                                 0,
-                                Optional.empty())));
+                                Optional.empty(),
+                                false,
+                                List.of())));
         etcdFlags.put("name", name);
         etcdFlags.put("data-dir", "/var/lib/etcd");
         Stream.of("initial-advertise-peer-urls", "listen-peer-urls").forEach(flag -> etcdFlags.put(flag, peerUrl()));
@@ -176,7 +178,14 @@ public final class FakeNode {
         pods.computeIfPresent(
                 program,
                 (_, pod) -> new StaticPod(
-                        program, pod.manifests(), pod.flags(), StaticPod.State.EXITED, 5, Optional.of(line)));
+                        program,
+                        pod.manifests(),
+                        pod.flags(),
+                        StaticPod.State.EXITED,
+                        5,
+                        Optional.of(line),
+                        false,
+                        List.of()));
         return this;
     }
 
@@ -189,7 +198,14 @@ public final class FakeNode {
             pods.computeIfPresent(
                     program,
                     (_, pod) -> new StaticPod(
-                            program, pod.manifests(), pod.flags(), StaticPod.State.EXITED, 0, Optional.empty()));
+                            program,
+                            pod.manifests(),
+                            pod.flags(),
+                            StaticPod.State.EXITED,
+                            0,
+                            Optional.empty(),
+                            false,
+                            List.of()));
         }
         return this;
     }
@@ -206,7 +222,9 @@ public final class FakeNode {
                         pod.flags(),
                         pod.state(),
                         pod.restarts(),
-                        pod.lastError()));
+                        pod.lastError(),
+                        false,
+                        List.of()));
         return this;
     }
 

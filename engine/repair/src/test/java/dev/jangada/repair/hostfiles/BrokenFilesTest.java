@@ -181,7 +181,14 @@ class BrokenFilesTest {
                 .computeIfPresent(
                         API,
                         (_, pod) -> new StaticPod(
-                                API, pod.manifests(), pod.flags(), StaticPod.State.RUNNING, 1, pod.lastError()));
+                                API,
+                                pod.manifests(),
+                                pod.flags(),
+                                StaticPod.State.RUNNING,
+                                1,
+                                pod.lastError(),
+                                false,
+                                List.of()));
 
         assertThat(diagnose().causes()).isEmpty();
     }

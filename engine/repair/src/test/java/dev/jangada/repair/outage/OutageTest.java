@@ -131,7 +131,14 @@ class OutageTest {
         onlyEtcd.node(2)
                 .pods
                 .replaceAll((name, pod) -> new StaticPod(
-                        name, pod.manifests(), Map.of(), StaticPod.State.NOT_STARTED, 0, Optional.empty()));
+                        name,
+                        pod.manifests(),
+                        Map.of(),
+                        StaticPod.State.NOT_STARTED,
+                        0,
+                        Optional.empty(),
+                        false,
+                        List.of()));
         assertThat(causes(onlyEtcd)).as("it has never run the control plane").isEmpty();
     }
 
@@ -185,7 +192,9 @@ class OutageTest {
                                 Map.of("etcd-prefix", "/other"),
                                 StaticPod.State.RUNNING,
                                 0,
-                                Optional.empty()));
+                                Optional.empty(),
+                                false,
+                                List.of()));
         assertThat(causes(single)).as("its objects have another prefix").isEmpty();
     }
 

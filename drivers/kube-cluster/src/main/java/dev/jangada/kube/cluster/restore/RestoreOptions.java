@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The options of a restore.
@@ -47,7 +48,9 @@ public record RestoreOptions(
             Map.of(),
             Map.of(),
             "",
-            "default");
+            "default",
+            "",
+            Mappings.NONE);
 
     public RestoreOptions {
         flags = Set.copyOf(flags);
@@ -56,125 +59,34 @@ public record RestoreOptions(
         nodeMapping = Map.copyOf(nodeMapping);
     }
 
-    /** Options without a Helm release and {@link #mappings}. */
-    public RestoreOptions(
-            Selection selection,
-            ExistingPolicy existing,
-            VolumePolicy volumes,
-            Set<RestoreFlag> flags,
-            List<String> statusKinds,
-            Map<String, String> namespaceMapping,
-            Map<String, String> nodeMapping,
-            String modifiers,
-            String sourceNamespace) {
-        this(
-                selection,
-                existing,
-                volumes,
-                flags,
-                statusKinds,
-                namespaceMapping,
-                nodeMapping,
-                modifiers,
-                sourceNamespace,
-                "",
-                Mappings.NONE);
-    }
-
     /** Limits the selection to a Helm release. */
     public RestoreOptions withRelease(String other) {
-        return new RestoreOptions(
-                selection,
-                existing,
-                volumes,
-                flags,
-                statusKinds,
-                namespaceMapping,
-                nodeMapping,
-                modifiers,
-                sourceNamespace,
-                other,
-                mappings);
+        return changed(copy -> copy.release = other);
     }
 
     /** Replaces the mappings of classes, images, hosts and Services. */
     public RestoreOptions with(Mappings others) {
-        return new RestoreOptions(
-                selection,
-                existing,
-                volumes,
-                flags,
-                statusKinds,
-                namespaceMapping,
-                nodeMapping,
-                modifiers,
-                sourceNamespace,
-                release,
-                others);
+        return changed(copy -> copy.mappings = others);
     }
 
     /** Replaces the selection. */
     public RestoreOptions with(Selection other) {
-        return new RestoreOptions(
-                other,
-                existing,
-                volumes,
-                flags,
-                statusKinds,
-                namespaceMapping,
-                nodeMapping,
-                modifiers,
-                sourceNamespace,
-                release,
-                mappings);
+        return changed(copy -> copy.selection = other);
     }
 
     /** Replaces the policy for existing objects. */
     public RestoreOptions with(ExistingPolicy other) {
-        return new RestoreOptions(
-                selection,
-                other,
-                volumes,
-                flags,
-                statusKinds,
-                namespaceMapping,
-                nodeMapping,
-                modifiers,
-                sourceNamespace,
-                release,
-                mappings);
+        return changed(copy -> copy.existing = other);
     }
 
     /** Replaces the policy for volumes. */
     public RestoreOptions with(VolumePolicy other) {
-        return new RestoreOptions(
-                selection,
-                existing,
-                other,
-                flags,
-                statusKinds,
-                namespaceMapping,
-                nodeMapping,
-                modifiers,
-                sourceNamespace,
-                release,
-                mappings);
+        return changed(copy -> copy.volumes = other);
     }
 
     /** Replaces the boolean options. */
     public RestoreOptions with(Set<RestoreFlag> others) {
-        return new RestoreOptions(
-                selection,
-                existing,
-                volumes,
-                others,
-                statusKinds,
-                namespaceMapping,
-                nodeMapping,
-                modifiers,
-                sourceNamespace,
-                release,
-                mappings);
+        return changed(copy -> copy.flags = others);
     }
 
     /** Turns a boolean option on. */
@@ -220,5 +132,32 @@ public record RestoreOptions(
     /** Whether any workloads are restored stopped. */
     public boolean stopsWorkloads() {
         return has(RestoreFlag.STOPPED) || has(RestoreFlag.SCALE_TO_ZERO) || has(RestoreFlag.SUSPEND_CRON_JOBS);
+    }
+
+    private RestoreOptions changed(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return new RestoreOptions(
+                copy.selection,
+                copy.existing,
+                copy.volumes,
+                copy.flags,
+                statusKinds,
+                namespaceMapping,
+                nodeMapping,
+                modifiers,
+                sourceNamespace,
+                copy.release,
+                copy.mappings);
+    }
+
+    /** The components that a copy can change. */
+    private final class Copy {
+        Selection selection = selection();
+        ExistingPolicy existing = existing();
+        VolumePolicy volumes = volumes();
+        Set<RestoreFlag> flags = flags();
+        String release = release();
+        Mappings mappings = mappings();
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.Selection;
+import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.kube.model.transform.NamespaceMapping;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.lab.source.FakeSource;
@@ -90,7 +91,9 @@ class NamespaceTest extends SharedTarget {
                 names,
                 Map.of(),
                 "",
-                "default");
+                "default",
+                "",
+                Mappings.NONE);
         Transform transform = NamespaceMapping.of(names);
         Plan plan = restoring.plan(source, cluster.kubeconfig(), options, transform);
         assertThat(restoring

@@ -15,6 +15,7 @@ import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.compare.Fingerprint;
 import dev.jangada.kube.model.sanitize.Sanitizer;
+import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
@@ -224,7 +225,9 @@ class PlanFileTest {
                 Map.of(name(random), name(random)),
                 Map.of(text(random), text(random)),
                 text(random),
-                text(random));
+                text(random),
+                "",
+                Mappings.NONE);
         return new PlanHeader(
                 Instant.ofEpochMilli(random.nextLong(1L << 40)),
                 text(random),

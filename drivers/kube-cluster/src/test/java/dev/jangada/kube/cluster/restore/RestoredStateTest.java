@@ -16,6 +16,7 @@ import dev.jangada.kube.model.compare.NormalForm;
 import dev.jangada.kube.model.sanitize.ChosenAddresses;
 import dev.jangada.kube.model.sanitize.RestoreHints;
 import dev.jangada.kube.model.sanitize.Sanitizer;
+import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.kube.model.transform.NamespaceMapping;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.kube.model.transform.WorkloadSuspension;
@@ -153,7 +154,9 @@ class RestoredStateTest extends SharedTarget {
                 names,
                 Map.of(),
                 "",
-                "default");
+                "default",
+                "",
+                Mappings.NONE);
 
         Plan plan = restoring.plan(source, cluster.kubeconfig(), options, mapping);
         assertThat(entry(plan, "web").consequences())
@@ -480,6 +483,8 @@ class RestoredStateTest extends SharedTarget {
                 Map.of(),
                 Map.of(),
                 "",
-                "default");
+                "default",
+                "",
+                Mappings.NONE);
     }
 }

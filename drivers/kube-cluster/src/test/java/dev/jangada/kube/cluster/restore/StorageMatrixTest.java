@@ -11,6 +11,7 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.Provenance;
 import dev.jangada.kube.model.compare.Converter;
+import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.kube.model.transform.NamespaceMapping;
 import dev.jangada.lab.source.FakeSource;
 import dev.jangada.lab.volume.ProvisionedVolume;
@@ -49,7 +50,9 @@ class StorageMatrixTest {
             Map.of("shop", "copy"),
             Map.of(),
             "",
-            "default");
+            "default",
+            "",
+            Mappings.NONE);
 
     @TempDir
     Path state;

@@ -1,7 +1,6 @@
 package dev.jangada.kube.model.order;
 
 import dev.jangada.kube.model.GroupKind;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -76,8 +75,6 @@ public enum Wave {
             "ValidatingWebhookConfiguration.admissionregistration.k8s.io");
 
     private static final Map<Wave, Set<GroupKind>> KINDS = kinds();
-    private static final Comparator<GroupKind> ORDER =
-            Comparator.comparing(Wave::of).thenComparing(KindOrder.comparator());
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of cannot be changed.
     private final List<String> names;
@@ -92,11 +89,6 @@ public enum Wave {
                 .filter(wave -> KINDS.getOrDefault(wave, Set.of()).contains(kind.canonical()))
                 .findFirst()
                 .orElse(OTHERS);
-    }
-
-    /** Compares kinds in the order of a restore. */
-    public static Comparator<GroupKind> order() {
-        return ORDER;
     }
 
     private static Map<Wave, Set<GroupKind>> kinds() {

@@ -18,9 +18,6 @@ import java.util.Set;
  */
 public final class NamespaceMapping implements Transform {
 
-    /** Renames nothing. */
-    public static final NamespaceMapping NONE = new NamespaceMapping(new NameMapping(Map.of()));
-
     private final NameMapping mapping;
 
     private NamespaceMapping(NameMapping mapping) {
@@ -99,13 +96,6 @@ public final class NamespaceMapping implements Transform {
     /** The new name of a namespace; the same if it is not mapped. */
     public String map(String namespace) {
         return mapping.map(namespace);
-    }
-
-    /** The key of an object after the mapping, also for Namespaces. */
-    public ObjectKey map(ObjectKey key) {
-        return key.groupKind().equals(TransformedKinds.NAMESPACE)
-                ? new ObjectKey(key.groupKind(), key.namespace(), map(key.name()))
-                : new ObjectKey(key.groupKind(), map(key.namespace()), key.name());
     }
 
     @Override

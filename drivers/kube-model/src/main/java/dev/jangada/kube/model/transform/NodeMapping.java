@@ -64,13 +64,6 @@ public final class NodeMapping implements Transform {
         return mapping.map(node);
     }
 
-    /** The key of an object after the mapping; only Nodes change. */
-    public ObjectKey map(ObjectKey key) {
-        return key.groupKind().equals(TransformedKinds.NODE)
-                ? new ObjectKey(key.groupKind(), key.namespace(), map(key.name()))
-                : key;
-    }
-
     @Override
     public List<Problem> unused(KindCatalog source) {
         return mapping.unused(TransformMessage.NODE_NOT_THERE);

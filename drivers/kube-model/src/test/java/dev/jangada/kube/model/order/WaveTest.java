@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.kube.model.BuiltinKinds;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ResourceKind;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -58,7 +59,8 @@ class WaveTest {
                         "CustomResourceDefinition.apiextensions.k8s.io")
                 .map(name -> new GroupKind(name.substring(name.indexOf('.') + 1), name.substring(0, name.indexOf('.'))))
                 .toList();
-        assertThat(kinds.stream().sorted(Wave.order())).containsExactlyElementsOf(kinds.reversed());
+        assertThat(kinds.stream().sorted(Comparator.comparing(Wave::of).thenComparing(KindOrder.comparator())))
+                .containsExactlyElementsOf(kinds.reversed());
     }
 
     @Test

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KindCatalog;
-import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.problem.Problem;
 import java.util.List;
 import java.util.Map;
@@ -61,16 +59,6 @@ class NamespaceMappingTest {
         assertThat(MAPPING.map("a")).isEqualTo("b");
         assertThat(MAPPING.map("b")).isEqualTo("a");
         assertThat(MAPPING.map("c")).isEqualTo("c");
-    }
-
-    @Test
-    void keysAreMapped() {
-        var namespace = new GroupKind("", "Namespace");
-        var pod = new GroupKind("", "Pod");
-        var node = new GroupKind("", "Node");
-        assertThat(MAPPING.map(new ObjectKey(namespace, "", "shop"))).isEqualTo(new ObjectKey(namespace, "", "store"));
-        assertThat(MAPPING.map(new ObjectKey(pod, "shop", "shop"))).isEqualTo(new ObjectKey(pod, "store", "shop"));
-        assertThat(MAPPING.map(new ObjectKey(node, "", "shop"))).isEqualTo(new ObjectKey(node, "", "shop"));
     }
 
     /** Each reference that Kubernetes' own kinds have: the kind, where it stands, and what is there before and after. */

@@ -3,8 +3,6 @@ package dev.jangada.kube.model.transform;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.kube.model.GroupKind;
-import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.problem.Problem;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -120,14 +118,6 @@ class NodeMappingTest {
         String[] parts = type.split(" ", -1);
         String object = "{apiVersion: %s, kind: %s, %s".formatted(parts[0], parts[1], fields.substring(1));
         assertThat(Transformed.at(MAPPING, object, pointer).asText()).isEqualTo(expected);
-    }
-
-    @Test
-    void onlyKeysOfNodesChange() {
-        var node = new GroupKind("", "Node");
-        var pod = new GroupKind("", "Pod");
-        assertThat(MAPPING.map(new ObjectKey(node, "", "n1")).name()).isEqualTo("box-1.example.org");
-        assertThat(MAPPING.map(new ObjectKey(pod, "n1", "n1"))).isEqualTo(new ObjectKey(pod, "n1", "n1"));
     }
 
     @ParameterizedTest

@@ -15,9 +15,4 @@ public record DecodedObject(byte[] json, boolean knownKind, List<UnknownField> u
     public DecodedObject {
         unknown = List.copyOf(unknown);
     }
-
-    /** Whether the JSON is incomplete. */
-    public boolean partial() {
-        return !knownKind || !unknown.isEmpty();
-    }
 }

@@ -36,9 +36,8 @@ final class ProtobufDecoderTest {
         for (Golden golden : Golden.all().toList()) {
             DecodedObject decoded = decode(golden.value());
             SameJson.differences(tree(decoded), golden.json()).forEach(each -> differences.add(golden + each));
-            assertThat(decoded.partial())
-                    .as("%s: %s", golden, decoded.unknown())
-                    .isFalse();
+            assertThat(decoded.knownKind()).as("%s", golden).isTrue();
+            assertThat(decoded.unknown()).as("%s", golden).isEmpty();
             kinds.add(golden.toString());
         }
         assertThat(differences).isEmpty();
@@ -112,7 +111,6 @@ final class ProtobufDecoderTest {
 
         DecodedObject decoded = decoder.decode("v1", "ConfigMap", newer, 0, newer.length, "");
 
-        assertThat(decoded.partial()).isTrue();
         assertThat(decoded.unknown())
                 .extracting(UnknownField::toString)
                 .containsExactly("meta/v1.ObjectMeta field 99", "core/v1.ConfigMap field 77");

@@ -374,7 +374,7 @@ class S3PermissionsTest {
                 isRefused(() -> repository.repairIndex(true), "raft/r/index/*");
             }
             assertThat(repository.locks().list()).isEmpty();
-            isRefused(() -> repository.keys().change("another".toCharArray()), "raft/r/keys/*");
+            isRefused(() -> Play.changePassphrase(repository.keys(), "another".toCharArray()), "raft/r/keys/*");
             assertThat(repository.keys().list()).hasSize(1);
         }
         assertThat(packs()).isEqualTo(before);

@@ -48,6 +48,7 @@ import dev.jangada.kube.model.compare.ObjectDiff;
 import dev.jangada.kube.model.order.Wave;
 import dev.jangada.kube.model.sanitize.Sanitizer;
 import dev.jangada.kube.model.sanitize.VolumeSnapshots;
+import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,7 +80,9 @@ public final class UndoPlanner {
             Map.of(),
             Map.of(),
             "",
-            "default");
+            "default",
+            "",
+            Mappings.NONE);
 
     /** Up to this number, live objects are read one by one; for more the whole kind is read. */
     private static final int FEW = 20;
