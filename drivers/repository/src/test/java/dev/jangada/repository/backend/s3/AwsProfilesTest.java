@@ -103,26 +103,27 @@ class AwsProfilesTest {
     void filesAreReadAsPeopleSaveThem() throws IOException {
         for (byte[] bytes : List.of(
                 FILE.getBytes(StandardCharsets.UTF_8),
-                FILE.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8),
                 ("\uFEFF" + FILE).getBytes(StandardCharsets.UTF_8),
                 ("\uFEFF" + FILE).getBytes(StandardCharsets.UTF_16LE),
-                ("[other]\ns3 =\n  addressing_style = path\n" + FILE).getBytes(StandardCharsets.UTF_8))) {
+                FILE.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8),
+                FILE.replace("aws", "  aws").getBytes(StandardCharsets.UTF_8),
+                ("  # mine\n " + FILE.replace("aws", "\taws")).getBytes(StandardCharsets.UTF_8),
+                ("[other]\n  s3 =\n    addressing_style = path\n  region = x\n" + FILE)
+                        .getBytes(StandardCharsets.UTF_8))) {
             Files.write(folder.resolve("credentials"), bytes);
             AwsCredentials credentials = atPrivateServer();
             assertThat(credentials.accessKeyId()).isEqualTo("AKIAEXAMPLE");
             assertThat(credentials.secretAccessKey()).isEqualTo("abc");
-        }
-    }
-
-    @Test
-    void indentationIsRefusedWithItsCause() throws IOException {
-        for (byte[] bytes : List.of(
-                FILE.replace("aws", "  aws").getBytes(StandardCharsets.UTF_8),
-                ("  # mine\n " + FILE.replace("aws", "\taws")).getBytes(StandardCharsets.UTF_8))) {
-            Path file = Files.write(folder.resolve("credentials"), bytes);
-            assertThatThrownBy(AwsProfiles::read)
-                    .isInstanceOf(Problem.class)
-                    .hasMessageContainingAll(file.toString(), "indentation");
+            // The SDK looks for the files again when it creates a client.
+            AwsProfiles profiles = AwsProfiles.read();
+            var location = new S3Location(
+                    URI.create("http://127.0.0.1:" + fakeAmazon.getAddress().getPort()),
+                    "raft",
+                    "",
+                    S3Location.DEFAULT_REGION,
+                    Optional.empty());
+            S3Backend.connect(location, profiles.credentials(location), profiles.file(), 1)
+                    .close();
         }
     }
 
