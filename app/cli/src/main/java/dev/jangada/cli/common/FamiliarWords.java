@@ -100,6 +100,14 @@ public final class FamiliarWords {
             entry("-f", List.of("--from dump:PATH")),
             entry("--filename", List.of("--from dump:PATH")),
             entry("-y", List.of("--yes")),
+            // By spelling alone, --print would lead to --prune.
+            entry("--plan", List.of("--dry-run")),
+            entry("--print", List.of("--dry-run")),
+            entry("--preview", List.of("--dry-run")),
+            entry("--scale-to-zero", List.of("--stopped")),
+            entry("--suspend-cronjobs", List.of("--stopped")),
+            entry("--no-volume-data", List.of("--no-volumes")),
+            entry("--to", List.of("--to-dir")),
             // etcdctl
             entry("--endpoints", List.of("--etcd-endpoints")),
             entry("--cert", List.of("--etcd-cert")),

@@ -30,6 +30,9 @@ final class FamiliarWordsTest {
                 "-r /srv/backups snapshots|jangada backup list",
                 "--endpoints https://127.0.0.1:2379 snapshot save a.db|jangada etcd save FILE",
                 "snapshot restore a.db --data-dir d|jangada etcd restore FILE",
+                "restore --from backup:latest --print|--dry-run",
+                "restore --from backup:latest --scale-to-zero|--stopped",
+                "hosts restore --to /tmp/a|--to-dir",
                 "drill --local|jangada backup drill",
                 "bakcup list|backup"
             })
