@@ -30,6 +30,8 @@ final class CredentialPlugin {
     /** Renew credentials this long before they expire. */
     private static final Duration MARGIN = Duration.ofSeconds(30);
 
+    private static final int MAX_OUTPUT_BYTES = 1 << 20;
+
     private final Kubeconfig kubeconfig;
     private final JsonNode exec;
     private final Environment environment;
@@ -101,7 +103,10 @@ final class CredentialPlugin {
         PluginPolicy.of(environment).require(words.getFirst());
         exec.path("args").forEach(argument -> words.add(Kubeconfig.textOf(argument, "args", file)));
         try (var plugin = new ChildProcess(start(words))) {
-            byte[] printed = plugin.output(Integer.MAX_VALUE);
+            byte[] printed = plugin.output(MAX_OUTPUT_BYTES + 1);
+            if (printed.length > MAX_OUTPUT_BYTES) {
+                throw failed(null, "> " + (MAX_OUTPUT_BYTES >> 20) + " MiB");
+            }
             int exit = plugin.await();
             if (exit != 0) {
                 throw failed(null, "exit code " + exit);

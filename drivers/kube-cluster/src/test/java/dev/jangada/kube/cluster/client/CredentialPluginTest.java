@@ -134,6 +134,8 @@ class CredentialPluginTest {
         assertThat(problem("installHint: get it").getMessage()).contains("./plugin", "get it");
         script("exit 3\n");
         assertThat(problem("").getMessage()).contains("exit code 3");
+        script("exec yes\n");
+        assertThat(problem("").getMessage()).contains("> 1 MiB");
         script("echo '{}'\n");
         assertThat(problem("").getMessage()).contains("neither");
         script("echo '{\"status\":{\"clientCertificateData\":\"x\"}}'\n");
