@@ -9,6 +9,7 @@ import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.ZipException;
 
 /**
  * Converts files that cannot be read directly into a temporary JSON file: YAML, UTF-16, gzip, pipes, and directories
@@ -94,6 +96,8 @@ final class JsonCopy {
             parts.add(new DumpFile.Part(path, start, file.length()));
         } catch (CharacterCodingException e) {
             throw new Problem(ExitCode.CORRUPT, DumpMessage.NOT_UTF8, path);
+        } catch (EOFException | ZipException e) {
+            throw new Problem(e, ExitCode.CORRUPT, DumpMessage.BAD_GZIP, path);
         } catch (AppendFailure e) {
             throw cannotWrite(e);
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.jangada.kube.dump;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.jangada.kube.model.GroupKind;
@@ -11,6 +12,7 @@ import dev.jangada.lab.source.FakeSource;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.SavedForm;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
@@ -18,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -130,6 +133,22 @@ class ManifestFormatsTest {
                     assertIsRead(packed);
                 }
             }
+        }
+    }
+
+    @Test
+    void aTruncatedGzipFileIsDamaged() throws IOException {
+        for (String text : List.of(JSON, YAML)) {
+            var packed = new ByteArrayOutputStream();
+            try (OutputStream out = new GZIPOutputStream(packed)) {
+                out.write(text.repeat(1000).getBytes(StandardCharsets.UTF_8));
+            }
+            Path cut =
+                    Files.write(directory.resolve("cut.gz"), Arrays.copyOf(packed.toByteArray(), packed.size() - 20));
+            assertThatThrownBy(() -> assertIsRead(cut))
+                    .isInstanceOfSatisfying(
+                            Problem.class,
+                            problem -> assertThat(problem.exitCode()).isEqualTo(ExitCode.CORRUPT));
         }
     }
 
