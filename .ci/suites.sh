@@ -24,7 +24,7 @@ tagged() {
 # sources_with TAG TAG   Prints the test classes that use both tags, each a regular expression.
 # Naming them spares Maven a JVM in every other module. The summary fails if that leaves a test out.
 sources_with() {
-  find . \( -name .git -o -name target -o -name node_modules \) -prune -o -path '*/src/test/java/*Test.java' -printf '%P\n' |
+  find ./*/src/test/java ./*/*/src/test/java -name '*Test.java' | cut -c3- |
     xargs -r grep -lE "@Tag\(\"($1)\"\)" | xargs -r grep -lE "@Tag\(\"($2)\"\)" || true
 }
 

@@ -51,17 +51,23 @@ record TestMethod(String className, String name, Set<String> tags) {
         return hasLevel(Level.GATE) && !tags.contains("long") && !tags.contains("root");
     }
 
-    /** The tests of all classes named {@code …Test} in a directory. */
+    /** The tests of all classes in a directory, also of those that Maven would not find, because of their name or a missing {@link Nested}. */
     static List<TestMethod> in(Path classes, ClassLoader loader) throws IOException, ClassNotFoundException {
         var tests = new ArrayList<TestMethod>();
         try (Stream<Path> files = Files.walk(classes)) {
             for (Path file : files.toList()) {
                 String path = classes.relativize(file).toString();
-                if (path.endsWith("Test.class") && !path.contains("$")) {
+                if (path.endsWith(".class")) {
                     String name = path.substring(0, path.lastIndexOf('.')).replace('/', '.');
                     try {
-                        tests.addAll(of(Class.forName(name, false, loader), Set.of()));
+                        Class<?> type = Class.forName(name, false, loader);
+                        if (!AnnotationSupport.isAnnotated(type, Nested.class)) {
+                            tests.addAll(of(type, Set.of()));
+                        }
                     } catch (NoClassDefFoundError _) {
+                        if (!name.endsWith("Test") || name.contains("$")) {
+                            continue;
+                        }
                         // No test of its module ran, so its libraries are not known. One entry stands for all its
                         // tests.
                         String source = Files.readString(
