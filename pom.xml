@@ -54,7 +54,6 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
-    <messages.bundles>${project.basedir}/src/main/resources</messages.bundles>
     <!-- Bytes of the Java heap of one test JVM. -->
     <test.memory>-Xmx1500m</test.memory>
     <!-- Most test code runs only a few times: the second compiler begins later than usual, as in the launcher. -->
@@ -541,23 +540,37 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- Once for all modules: in a module, this plugin would need the tests of the modules that it uses. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <?m2e execute onConfiguration,onIncremental?>
+            <?m2e execute onConfiguration?>
             <id>messages</id>
+            <inherited>false</inherited>
             <phase>generate-sources</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${maven.multiModuleProjectDirectory}/.mvn/generate-messages</executable>
-              <arguments>
-                <argument>${messages.bundles}</argument>
-                <argument>${project.build.directory}/generated-sources/messages</argument>
-              </arguments>
-              <sourceRoot>${project.build.directory}/generated-sources/messages</sourceRoot>
+              <executable>${project.basedir}/.mvn/generate-messages</executable>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.9.1</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>src/generated/java</source>
+              </sources>
             </configuration>
           </execution>
         </executions>
@@ -636,18 +649,6 @@
                 <skipMain>true</skipMain>
                 <skip>true</skip>
               </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.codehaus.mojo</groupId>
-              <artifactId>exec-maven-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>messages</id>
-                  <configuration>
-                    <skip>true</skip>
-                  </configuration>
-                </execution>
-              </executions>
             </plugin>
           </plugins>
         </pluginManagement>

@@ -15,10 +15,6 @@
     together instead of running in each.
   </description>
 
-  <properties>
-    <messages.bundles>${maven.multiModuleProjectDirectory}</messages.bundles>
-  </properties>
-
   <!-- The libraries that any module compiles against. No modules, so that the analysis starts with the build. -->
   <dependencies>
     <dependency>
@@ -147,7 +143,7 @@
           <includes>
             <include>*/src/main/java/**/*.java</include>
             <include>*/*/src/main/java/**/*.java</include>
-            <include>.ci/target/generated-sources/messages/**/*.java</include>
+            <include>*/*/src/generated/java/**/*.java</include>
           </includes>
           <testIncludes>
             <include>*/src/test/java/**/*.java</include>

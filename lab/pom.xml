@@ -59,6 +59,8 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <configuration>
+          <skip>${jangada.parts.skip}</skip>
+          <commandlineArgs>${lab.tests}</commandlineArgs>
           <environmentVariables>
             <JANGADA_LAB_KUBERNETES>${lab.kubernetes}</JANGADA_LAB_KUBERNETES>
           </environmentVariables>
@@ -71,9 +73,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${jangada.parts.skip}</skip>
               <executable>${project.basedir}/prerequisites</executable>
-              <commandlineArgs>${lab.tests}</commandlineArgs>
             </configuration>
           </execution>
           <execution>
@@ -83,9 +83,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${jangada.parts.skip}</skip>
               <executable>${project.basedir}/prefetch</executable>
-              <commandlineArgs>${lab.tests}</commandlineArgs>
             </configuration>
           </execution>
         </executions>
