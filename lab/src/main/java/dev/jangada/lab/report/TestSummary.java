@@ -114,8 +114,8 @@ public final class TestSummary {
         if (scope == Scope.SUITE) {
             Suite suite = Suite.of(selection.getLast(), selection.getFirst());
             tests = tests.stream().filter(suite::contains).toList();
-            reports.removeIf(
-                    report -> !report.file().getParent().endsWith(suite.level().tag() + "-" + suite.feature()));
+            String directory = "/" + suite.level().tag() + "-" + suite.feature() + "/TEST-";
+            reports.removeIf(report -> !report.file().toString().contains(directory));
             mistakes = tests.isEmpty() ? Set.of("the suite has no tests") : Set.of();
         }
         var summary = new TestSummary(scope, System.getProperty("user.name").equals("root"), tests, reports);
