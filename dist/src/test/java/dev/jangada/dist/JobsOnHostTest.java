@@ -317,7 +317,7 @@ final class JobsOnHostTest {
         assertThat(refused.stderr()).containsIgnoringWhitespaces("missing or empty", "node2:" + VolumeLab.LOCAL_PATH);
         assertThat(lab.cluster().api().answers("/api/v1/namespaces/lost")).isFalse();
         assertNothingIsLeft("lost");
-        user.succeeds("restore", "resume", user.newestRestore(), "--force");
+        user.succeeds("restore", "resume", user.newestRestore(), "--yes", "--force");
         lab.awaitReady("lost", "files");
         lab.kubectl("delete", "namespace/lost", "pv/" + volume);
     }
