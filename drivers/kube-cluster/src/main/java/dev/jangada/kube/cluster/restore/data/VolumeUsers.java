@@ -19,6 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,7 +46,25 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
      * @throws dev.jangada.problem.Problem if the cluster cannot be read
      */
     public static VolumeUsers of(ObjectSource cluster, ObjectKey pvc) {
-        List<KubeObject> pods = pods(cluster, pvc);
+        return of(pvc, (kind, wanted) -> TargetObjects.list(cluster, kind, pvc.namespace(), wanted));
+    }
+
+    /** For the PVCs of one namespace, of which it reads each kind only once. Thread-safe. */
+    public static Function<ObjectKey, VolumeUsers> inNamespace(ObjectSource cluster, String namespace) {
+        var read = new ConcurrentHashMap<GroupKind, List<KubeObject>>();
+        return pvc -> of(
+                pvc,
+                (kind, wanted) ->
+                        read
+                                .computeIfAbsent(kind, _ -> TargetObjects.list(cluster, kind, namespace, _ -> true))
+                                .stream()
+                                .filter(wanted)
+                                .toList());
+    }
+
+    private static VolumeUsers of(ObjectKey pvc, BiFunction<GroupKind, Predicate<KubeObject>, List<KubeObject>> list) {
+        List<KubeObject> pods =
+                list.apply(PodTemplates.POD, pod -> PodTemplates.mounts(pod.tree(), pvc.name()) && isUser(pod));
         // During a rollout, Pods mount what the template no longer names.
         var controllers = new HashSet<ObjectKey>();
         pods.forEach(pod -> PodTemplates.controller(pod).ifPresent(controllers::add));
@@ -52,7 +73,7 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
             Predicate<KubeObject> uses = workload -> controllers.contains(workload.key())
                     || PodTemplates.mounts(workload.tree(), pvc.name())
                     || stoppedFor(workload.tree()).contains(pvc.name());
-            for (KubeObject workload : TargetObjects.list(cluster, kind, pvc.namespace(), uses)) {
+            for (KubeObject workload : list.apply(kind, uses)) {
                 Optional<ObjectKey> deployment = PodTemplates.controller(workload)
                         .filter(owner -> owner.groupKind().equals(new GroupKind("apps", "Deployment")));
                 if (deployment.isEmpty() && !isFinishedJob(workload.tree())) {

@@ -25,6 +25,7 @@ import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.sanitize.OwnerReferences;
 import dev.jangada.kube.model.transform.WorkloadSuspension;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +53,8 @@ final class HoldBackRules {
     private final NavigableMap<String, ObjectKey> unsafePvcs = new ConcurrentSkipListMap<>();
     /** The unsafe object that the operator of a custom resource would use, by the key of that resource in the source. */
     private final Map<ObjectKey, ObjectKey> usedByOperator = new ConcurrentHashMap<>();
+
+    private final Map<String, Function<ObjectKey, VolumeUsers>> users = new HashMap<>();
 
     HoldBackRules(
             RestoreOptions options, SourceObjects objects, RestoreTarget target, ConsequenceAnalyzer consequences) {
@@ -159,10 +163,16 @@ final class HoldBackRules {
 
     private Optional<ObjectKey> runningUser(ObjectKey object) {
         return object.groupKind().equals(RestoredKinds.PVC)
-                ? VolumeUsers.of(target.source(), object).running().reversed().stream()
+                ? usersIn(object.namespace()).apply(object).running().reversed().stream()
                         .map(KubeObject::key)
                         .findFirst()
                 : consequences.podThatUses(object);
+    }
+
+    /** PVCs are planned in the order of their namespaces, so only the current one is kept in memory. */
+    private synchronized Function<ObjectKey, VolumeUsers> usersIn(String namespace) {
+        users.keySet().retainAll(Set.of(namespace));
+        return users.computeIfAbsent(namespace, _ -> VolumeUsers.inNamespace(target.source(), namespace));
     }
 
     /** The object itself, or one that it uses. */
