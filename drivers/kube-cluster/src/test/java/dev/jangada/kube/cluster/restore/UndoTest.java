@@ -143,14 +143,14 @@ class UndoTest extends SharedTarget {
 
     @Test
     void aWorkloadThatStaysKeepsItsApplication() {
-        Plan plan = restored("kept");
-        change("kept", "deployments", "web");
+        Plan plan = restored("undo-kept");
+        change("undo-kept", "deployments", "web");
         Plan undo = restoring.planUndo(plan, NOTHING, cluster.kubeconfig());
         assertThat(deleted(undo)).containsExactly("unused");
         assertThat(entry(undo, "data-db-0").hasReason(RestoreMessage.STILL_USED))
                 .isTrue();
         assertThat(restoring.apply(undo, NOTHING, cluster).complete()).isFalse();
-        assertThatTheDatabaseIsWhole("kept");
+        assertThatTheDatabaseIsWhole("undo-kept");
     }
 
     @Test
