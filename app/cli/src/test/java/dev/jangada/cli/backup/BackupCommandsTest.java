@@ -167,7 +167,7 @@ final class BackupCommandsTest {
         assertThat(must("history", "cm", "mare", "--from", "backup:" + first + "@" + revision))
                 .contains("created");
         CliResult future = jangada("get", "cm", "--from", "backup:" + first + "@99999999");
-        assertThat(future.code()).isEqualTo(1);
+        assertThat(future.code()).isEqualTo(2);
         assertThat(future.err())
                 .startsWith("jangada: No backup covers revision 99999999")
                 .contains("backup:" + first.substring(0, 8));
