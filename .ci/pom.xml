@@ -122,6 +122,17 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <!-- This module is also built alone, without the root. -->
+            <id>messages</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${maven.multiModuleProjectDirectory}/.mvn/generate-messages</executable>
+            </configuration>
+          </execution>
+          <execution>
             <id>scripts</id>
             <phase>integration-test</phase>
             <goals>
