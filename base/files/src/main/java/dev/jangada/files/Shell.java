@@ -21,7 +21,7 @@ public final class Shell {
                 .replaceFirst("'$1'");
     }
 
-    /** An argument, in single quotes if it needs any. A single quote stands in double quotes, which works in more shells than a backslash. */
+    /** An argument, in single quotes if it needs any. A single quote is enclosed in double quotes, which works in more shells than a backslash. */
     public static String word(String word) {
         return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\"'\"'") + "'";
     }
