@@ -41,7 +41,7 @@ public final class ClusterMetrics {
     private static final Duration SELDOM = Duration.ofHours(1);
 
     /** For the cluster, and then for the repository. Prometheus gives up after ten seconds, and gets what is known by then. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    private static final Duration SCRAPE_TIMEOUT = Duration.ofSeconds(4);
 
     private final ClusterData data;
     private @Nullable Known newest;
@@ -63,7 +63,7 @@ public final class ClusterMetrics {
             // Both are read at the same time.
             var _ = data.backups().since(data.recently(FRESH), Duration.ZERO);
         }
-        CachedValue.Known<ClusterStatus> checked = data.status().since(data.recently(FRESH), TIMEOUT);
+        CachedValue.Known<ClusterStatus> checked = data.status().since(data.recently(FRESH), SCRAPE_TIMEOUT);
         Optional<ClusterStatus> status = checked.value();
         status.flatMap(ClusterStatus::api).filter(ApiStatus::isKnown).ifPresent(api -> {
             out.gauge("jangada_api_up", "Whether the API server answers; absent if that is unknown.");
@@ -95,7 +95,7 @@ public final class ClusterMetrics {
                 .filter(DrillStatus::isUsed)
                 .ifPresent(drills -> DrillMetrics.add(drills, out));
         if (data.hasRepository()) {
-            data.backups().since(data.recently(FRESH), TIMEOUT).value().ifPresent(list -> backups(out, list));
+            data.backups().since(data.recently(FRESH), SCRAPE_TIMEOUT).value().ifPresent(list -> backups(out, list));
             data.repositoryBytes()
                     .since(data.recently(SELDOM), Duration.ZERO)
                     .value()

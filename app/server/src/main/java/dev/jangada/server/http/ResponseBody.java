@@ -30,7 +30,7 @@ final class ResponseBody extends OutputStream {
     private static final int PIECES = 8;
 
     /** The time after which a client that takes nothing is left. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration WRITE_TIMEOUT = Duration.ofMinutes(5);
 
     private enum End {
         /** More may come. */
@@ -127,7 +127,7 @@ final class ResponseBody extends OutputStream {
             sendHead();
             if (!offerWithinTimeout(piece)) {
                 breakOff();
-                throw new IOException("the client has taken nothing for " + TIMEOUT.toMinutes() + " minutes");
+                throw new IOException("the client has taken nothing for " + WRITE_TIMEOUT.toMinutes() + " minutes");
             }
         }
         if (end == End.OVER) {
@@ -139,7 +139,7 @@ final class ResponseBody extends OutputStream {
 
     private boolean offerWithinTimeout(ByteBuffer full) throws IOException {
         try {
-            return written.offer(full, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return written.offer(full, WRITE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while a client was awaited");

@@ -20,7 +20,7 @@ import javax.net.ssl.TrustManager;
  */
 final class TrialRequest {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     /** RFC 9113, section 3.4. */
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
@@ -41,7 +41,7 @@ final class TrialRequest {
     static void send(X509Certificate certificate, int port) throws IOException {
         try (var socket = (SSLSocket)
                 tls(certificate).getSocketFactory().createSocket(InetAddress.ofLiteral(HttpsServer.ADDRESS), port)) {
-            socket.setSoTimeout((int) TIMEOUT.toMillis());
+            socket.setSoTimeout((int) REQUEST_TIMEOUT.toMillis());
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {"h2"});
             socket.setSSLParameters(parameters);

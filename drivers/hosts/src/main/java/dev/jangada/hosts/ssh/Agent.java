@@ -36,7 +36,7 @@ final class Agent extends AbstractAgentProxy {
     private static final int LARGEST = 256 << 10;
 
     /** The agent may ask the user to confirm, or to touch a device. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(1);
 
     private final SocketChannel channel;
     private final Selector selector;
@@ -128,7 +128,7 @@ final class Agent extends AbstractAgentProxy {
             if (count < 0) {
                 throw new EOFException("the agent has closed the connection");
             }
-            if (count == 0 && selector.select(TIMEOUT.toMillis()) == 0) {
+            if (count == 0 && selector.select(RESPONSE_TIMEOUT.toMillis()) == 0) {
                 throw new SocketTimeoutException("the agent does not answer");
             }
             selector.selectedKeys().clear();
