@@ -115,7 +115,8 @@ class TwoClustersTest {
                 assertThat(new EvidenceStore(repository).list(Optional.empty()))
                         .allMatch(entry -> entry.about().id().equals(backup.id().toString()))
                         .extracting(EvidenceEntry::kind)
-                        .containsExactlyInAnyOrder(Evidence.Kind.VERIFY, Evidence.Kind.RESTORE);
+                        .containsExactlyInAnyOrder(
+                                Evidence.Kind.VERIFY, Evidence.Kind.USE, Evidence.Kind.RESTORE, Evidence.Kind.USE);
             }
 
             assertThat(site.api()
