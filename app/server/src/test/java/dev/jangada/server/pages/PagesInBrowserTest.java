@@ -326,7 +326,7 @@ class PagesInBrowserTest {
         assertThat(tab.text()).contains("Undo of restore", "Plan undo");
         tab.click("Restore");
         tab.awaitFinished();
-        assertThat(tab.text()).containsOnlyOnce("undone");
+        assertThat(tab.text().lines()).containsOnlyOnce("undone");
     }
 
     /** Whatever is wrong with a form, the cluster and the backups stay as they are, and the page says why. */
