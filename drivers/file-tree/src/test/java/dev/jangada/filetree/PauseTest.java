@@ -89,13 +89,10 @@ final class PauseTest {
 
     @AfterEach
     void endTheWriter() {
-        node.shell("cat $(find %s -name cgroup.procs) | xargs -r kill -9 || :".formatted(group));
-        Wait.until(
-                TIMEOUT,
-                () -> node.run("sh", "-c", "find " + group + " -depth -type d -exec rmdir {} +")
-                                .exit()
-                        == 0,
-                () -> new LabException("the group stays"));
+        // A process that moves between two groups can be in neither list.
+        String end = "cat $(find %1$s -name cgroup.procs) | xargs -r kill -9; find %1$s -depth -type d -exec rmdir {} +"
+                .formatted(group);
+        Wait.until(TIMEOUT, () -> node.run("sh", "-c", end).exit() == 0, () -> new LabException("the group stays"));
     }
 
     @AfterAll
