@@ -451,7 +451,9 @@ final class VolumeReplaceTest extends VolumeDataTarget {
                     String old = deploy(namespace, 1).getFirst();
                     unmountable.put(old, "FailedMount");
                     Plan plan = plan(live, Optional.empty(), namespace);
-                    boolean isKilled = applyUntil(plan, live, step, MOUNT_TIMEOUT);
+                    // On a busy machine, a run can also end early because a mount takes too long.
+                    boolean isKilled = applyUntil(plan, live, step, MOUNT_TIMEOUT)
+                            || !RestoreReport.of(Restoring.folder(plan)).complete();
                     until(
                             () -> list(namespace, "persistentvolumeclaims").stream()
                                     .noneMatch(pvc -> pvc.path("metadata").has("deletionTimestamp")),

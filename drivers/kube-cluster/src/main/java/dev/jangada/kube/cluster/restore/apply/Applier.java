@@ -23,6 +23,7 @@ import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.cluster.restore.RestoreProgress;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.UpdateStrategy;
 import dev.jangada.kube.cluster.restore.VolumeAccess;
 import dev.jangada.kube.cluster.restore.analysis.ObjectsInUse;
 import dev.jangada.kube.cluster.restore.data.DataRun;
@@ -36,6 +37,7 @@ import dev.jangada.kube.cluster.restore.target.Requests;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.cluster.restore.target.Throttle;
 import dev.jangada.kube.cluster.restore.volumes.VolumeBinder;
+import dev.jangada.kube.cluster.restore.volumes.VolumeState;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
@@ -468,9 +470,20 @@ public final class Applier {
         private void onExisting(Numbered numbered) {
             // A volume that gets data is bound when that is complete.
             if (numbered.entry().kind().groupKind().equals(RestoredKinds.PV)
-                    && !numbered.entry().has(PlannedData.Use.IF_EMPTY)) {
+                    && !numbered.entry().has(PlannedData.Use.IF_EMPTY)
+                    && !isReleasedAgain(numbered.entry())) {
                 volumes.add(numbered.entry().name(), numbered.number());
             }
+        }
+
+        /** No PVC comes for a volume that an undo has put back as released, and it must stay retained. */
+        private boolean isReleasedAgain(PlanEntry volume) {
+            return plan.header().undoes().isPresent()
+                    && volume.updateStrategy().equals(Optional.of(UpdateStrategy.REPLACE))
+                    && target.get(volume.kind(), "", volume.name())
+                            .map(live -> live.tree().at("/spec/claimRef"))
+                            .filter(claim -> claim.has("uid") && !VolumeState.exists(target, RestoredKinds.PVC, claim))
+                            .isPresent();
         }
 
         /** Reads the source's objects for entries of one kind, and works on several at a time. */
