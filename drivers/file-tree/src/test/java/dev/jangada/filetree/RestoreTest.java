@@ -400,6 +400,22 @@ final class RestoreTest {
     }
 
     @Test
+    void checksTheSpaceWithoutAChange() {
+        String source = lab.newDirectory("head -c 2M /dev/urandom >data");
+        TreeRestore restore = lab.backup(source).restore();
+        String small = lab.newMount("size=1m");
+        String full = lab.newMount("size=3m");
+        lab.sh(full, "head -c 3M /dev/urandom >other");
+        List<String> before = lab.describe(full);
+
+        restore.requireSpace(lab.at(full), ExcludedPaths.NONE, 2 << 20);
+
+        assertThat(lab.describe(full)).isEqualTo(before);
+        assertThatThrownBy(() -> restore.requireSpace(lab.at(small), ExcludedPaths.NONE, 2 << 20))
+                .satisfies(hasProblem(ExitCode.REFUSED, TreeMessage.NOT_ENOUGH_SPACE));
+    }
+
+    @Test
     void noticesAnArchiveThatIsCutBetweenMembers() {
         Backup backup = lab.backup(lab.newDirectory("echo 1 >a; echo 2 >b"));
         String volume = lab.newDirectory("");

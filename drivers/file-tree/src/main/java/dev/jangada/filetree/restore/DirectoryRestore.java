@@ -83,7 +83,14 @@ final class DirectoryRestore implements AutoCloseable {
         this.wanted = new EntrySpool(transfer.scratch());
     }
 
-    RestoredTree run() {
+    /** Plans without reading any content, as if every file differed. */
+    boolean fitsIfAllIsWritten() {
+        join(selection.entries(), this::plan, this::planExtra);
+        return neededBytes <= availableBytes();
+    }
+
+    /** Plans, and fails if the result does not fit. Returns whether it fits only with all holes of its sparse files. */
+    boolean planWithinSpace() {
         try (var listed = new EntrySpool(scratch)) {
             join(Entries.NONE, (_, _) -> {}, listed::add);
             if (!untouched.isTrusted() && listed.open().anyMatch(Entry::isFile)) {
@@ -97,14 +104,22 @@ final class DirectoryRestore implements AutoCloseable {
             }
             selection.entries().join(listed.open(), this::plan, this::planExtra);
         }
-        long available = remote.availableBytes() + extraBytes + replacedBytes;
-        boolean findsAllHoles = neededBytes > available;
+        boolean findsAllHoles = neededBytes > availableBytes();
         if (findsAllHoles) {
-            requireSpaceWithHoles(available);
+            requireSpaceWithHoles(availableBytes());
         }
+        return findsAllHoles;
+    }
+
+    private long availableBytes() {
+        return remote.availableBytes() + extraBytes + replacedBytes;
+    }
+
+    RestoredTree run() {
+        boolean findsAllHoles = planWithinSpace();
         progress.expect(contentBytes);
         RemoteDirectory.Extraction extraction = changes.apply(
-                new ArchiveWriter(data, progress, findsAllHoles), neededBytes > available - replacedBytes);
+                new ArchiveWriter(data, progress, findsAllHoles), neededBytes > availableBytes() - replacedBytes);
         remote.flush();
         progress.complete();
         join(wanted.open(), (entry, found) -> verify(entry, found, extraction), found -> {

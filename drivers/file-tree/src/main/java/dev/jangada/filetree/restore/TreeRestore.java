@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -81,11 +82,33 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
         if (existing == Existing.REFUSE && !remote.isEmpty()) {
             throw remote.script().problem(ExitCode.REFUSED, TreeMessage.NOT_EMPTY);
         }
-        OptionalInt squashedUid = remote.squashedUid();
-        if (squashedUid.isPresent()) {
-            // Root may lose its access when the directory gets its mode.
-            remote = remote.asOwner();
+        return with(selection, remote, neverDeleted, earlier, DirectoryRestore::run);
+    }
+
+    /**
+     * Checks that a restore with {@link Existing#REPLACE} would fit into a directory, which may be in use. Changes nothing.
+     *
+     * @param bytes the size of all files of the tree; with that much free space, the directory is not even listed
+     * @throws Problem with {@link ExitCode#REFUSED} if it would not fit, or be refused for another reason that a listing shows
+     */
+    public void requireSpace(HostDirectory target, ExcludedPaths neverDeleted, long bytes) {
+        RemoteDirectory remote = RemoteDirectory.open(target, transfer);
+        var selection = new Selection(tree, paths);
+        if (remote.availableBytes() < bytes
+                && !with(selection, remote, neverDeleted, Optional.empty(), DirectoryRestore::fitsIfAllIsWritten)) {
+            var _ = with(selection, remote, neverDeleted, Optional.empty(), DirectoryRestore::planWithinSpace);
         }
+    }
+
+    private <T> T with(
+            Selection selection,
+            RemoteDirectory opened,
+            ExcludedPaths neverDeleted,
+            Optional<WrittenTree> earlier,
+            Function<DirectoryRestore, T> work) {
+        OptionalInt squashedUid = opened.squashedUid();
+        // Root may lose its access when the directory gets its mode.
+        RemoteDirectory remote = squashedUid.isPresent() ? opened.asOwner() : opened;
         try (DirectoryChanges changes = squashedUid.isPresent()
                         ? new ChangesAsOwners(remote, squashedUid.getAsInt(), transfer.scratch())
                         : new ChangesAsRoot(remote, transfer.scratch());
@@ -97,7 +120,7 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
                         transfer,
                         path -> neverDeleted.covers(path) && !DatabaseParts.isJournal(tree, path),
                         earlier)) {
-            return restore.run();
+            return work.apply(restore);
         }
     }
 
