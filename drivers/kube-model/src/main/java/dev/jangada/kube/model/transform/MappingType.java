@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 public enum MappingType {
     NAMESPACE("namespace", NameMapping.DNS_LABEL),
     NODE("node", NameMapping.DNS_SUBDOMAIN),
-    STORAGE_CLASS("storage-class", NameMapping.DNS_SUBDOMAIN),
+
+    /** The old name can be empty, for volumes without a class. */
+    STORAGE_CLASS("storage-class", Pattern.compile("|" + NameMapping.DNS_SUBDOMAIN)),
+
     INGRESS_CLASS("ingress-class", NameMapping.DNS_SUBDOMAIN),
     PRIORITY_CLASS("priority-class", NameMapping.DNS_SUBDOMAIN),
     RUNTIME_CLASS("runtime-class", NameMapping.DNS_SUBDOMAIN),

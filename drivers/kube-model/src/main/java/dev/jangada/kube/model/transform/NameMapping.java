@@ -73,7 +73,7 @@ final class NameMapping {
     NameMapping valid(Pattern form, Message badName) {
         names.forEach((from, to) -> {
             for (String name : List.of(from, to)) {
-                if (!form.matcher(name).matches()) {
+                if (!form.matcher(name).matches() || (name.isEmpty() && to.isEmpty())) {
                     throw new Problem(ExitCode.USAGE, badName, name);
                 }
             }
