@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  * which {@link #resume} starts a workload again.
  *
  * <p>A HorizontalPodAutoscaler leaves zero replicas alone, unless it can scale to zero itself. Such a one gets a target that does not exist.
+ * KEDA's objects get KEDA's own annotation for a pause.
  */
 public final class WorkloadSuspension {
     /** The annotation with the original {@code spec.suspend}. */
@@ -31,6 +32,17 @@ public final class WorkloadSuspension {
     private static final String NO_TARGET = "jangada-stopped-";
 
     private static final GroupKind HPA = new GroupKind("autoscaling", "HorizontalPodAutoscaler");
+    /** The annotation with the original value of {@link #KEDA_PAUSED}; empty if there was none. */
+    private static final String PAUSED = "jangada.dev/paused";
+
+    private static final String KEDA_PAUSED = "autoscaling.keda.sh/paused";
+
+    private static final List<String> MARKS = List.of(SUSPEND, REPLICAS, WHEN_SCALED, PAUSED);
+
+    /** The kinds that can create Pods while every workload has zero replicas. */
+    public static final List<GroupKind> AUTOSCALERS =
+            List.of(HPA, new GroupKind("keda.sh", "ScaledObject"), new GroupKind("keda.sh", "ScaledJob"));
+
     private static final String RETENTION_POLICY = "persistentVolumeClaimRetentionPolicy";
     private static final GroupKind JOB = new GroupKind("batch", "Job");
     private static final GroupKind DAEMON_SET = new GroupKind("apps", "DaemonSet");
@@ -84,12 +96,36 @@ public final class WorkloadSuspension {
     }
 
     private static void stopAutoscaler(ObjectKey original, ObjectNode tree) {
-        if (original.groupKind().equals(HPA)
-                && tree.at("/spec/minReplicas").asInt(1) == 0
-                && !isStopped(HPA, tree)
-                && tree.at("/spec/scaleTargetRef") instanceof ObjectNode target) {
+        if (!scalesFromZero(original.groupKind(), tree)) {
+            return;
+        }
+        if (!original.groupKind().equals(HPA)) {
+            annotate(tree, PAUSED, annotation(tree, KEDA_PAUSED));
+            annotate(tree, KEDA_PAUSED, "true");
+        } else if (tree.at("/spec/scaleTargetRef") instanceof ObjectNode target) {
             target.put("name", NO_TARGET + target.path("name").asText());
         }
+    }
+
+    /** Whether an object is an autoscaler that would start Pods although its target has none. */
+    public static boolean scalesFromZero(GroupKind kind, JsonNode tree) {
+        return kind.equals(HPA)
+                ? tree.at("/spec/minReplicas").asInt(1) == 0 && !isStopped(HPA, tree)
+                : isAutoscaler(kind) && !annotation(tree, KEDA_PAUSED).equals("true");
+    }
+
+    public static boolean isAutoscaler(GroupKind kind) {
+        return AUTOSCALERS.contains(kind);
+    }
+
+    /** Whether an object is a StatefulSet with {@code whenScaled: Delete}, or was one before it was stopped. */
+    public static boolean deletesPvcsWhenScaled(JsonNode tree) {
+        return tree.path("spec")
+                        .path(RETENTION_POLICY)
+                        .path("whenScaled")
+                        .asText()
+                        .equals("Delete")
+                || annotation(tree, WHEN_SCALED).equals("Delete");
     }
 
     /** With {@code whenScaled: Delete}, zero replicas would delete all PVCs. Retain is always explicit, because a merge keeps a live Delete. */
@@ -113,7 +149,7 @@ public final class WorkloadSuspension {
                 || kind.equals(JOB)
                 || kind.equals(TransformedKinds.CRON_JOB)
                 || kind.equals(DAEMON_SET)
-                || kind.equals(HPA);
+                || isAutoscaler(kind);
     }
 
     /** Whether a workload has the marks of a stopped restore. */
@@ -125,7 +161,7 @@ public final class WorkloadSuspension {
             return tree.at("/spec/scaleTargetRef/name").asText().startsWith(NO_TARGET);
         }
         JsonNode annotations = tree.path("metadata").path("annotations");
-        return canStop(kind) && (annotations.has(SUSPEND) || annotations.has(REPLICAS) || annotations.has(WHEN_SCALED));
+        return canStop(kind) && MARKS.stream().anyMatch(annotations::has);
     }
 
     /** Starts a stopped workload in place, and removes the marks. A number of replicas that a user has set meanwhile stays. */
@@ -154,7 +190,16 @@ public final class WorkloadSuspension {
         if (annotations.path(WHEN_SCALED).asText().equals("Delete")) {
             child(spec, RETENTION_POLICY).put("whenScaled", "Delete");
         }
-        annotations.remove(List.of(SUSPEND, REPLICAS, WHEN_SCALED));
+        if (annotations.has(PAUSED) && annotation(tree, PAUSED).isEmpty()) {
+            annotations.remove(KEDA_PAUSED);
+        } else if (annotations.has(PAUSED)) {
+            annotations.put(KEDA_PAUSED, annotation(tree, PAUSED));
+        }
+        annotations.remove(MARKS);
+    }
+
+    private static String annotation(JsonNode tree, String name) {
+        return tree.path("metadata").path("annotations").path(name).asText("");
     }
 
     private static void annotate(ObjectNode tree, String name, String value) {
