@@ -3,7 +3,7 @@ package dev.jangada.concurrent;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.concurrent.CancellationException;
 
-/** Recognizes failures that are caused by an interrupt. */
+/** Recognizes failures that are caused by an interrupt, and cleans up after them. */
 public final class Interruption {
 
     private Interruption() {}
@@ -16,5 +16,17 @@ public final class Interruption {
             }
         }
         return false;
+    }
+
+    /** Cleans up even if the thread is interrupted, which would keep it from sending requests. It is interrupted again afterwards. */
+    public static void postponedFor(Runnable cleanUp) {
+        boolean isInterrupted = Thread.interrupted();
+        try {
+            cleanUp.run();
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 }

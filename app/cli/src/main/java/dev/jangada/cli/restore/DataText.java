@@ -131,7 +131,8 @@ final class DataText {
                     undo);
         } else if (result.volumes() == 0
                 && report.plan().header().overwritesData()
-                && !report.failures().isEmpty()) {
+                && !report.failures().isEmpty()
+                && report.failures().stream().noneMatch(RestoreReport.Failure::isTakenOver)) {
             terminal.say(RestoreCommandMessage.RESTORE_DATA_UNTOUCHED);
         }
     }

@@ -148,6 +148,44 @@ final class VolumeRestoreFaultsTest {
     }
 
     @Test
+    void filesThatDoNotFitAreRefusedWhileThePodsRun() {
+        onNode("mount -t tmpfs -o size=12m small " + VolumeLab.LOCAL_PATH);
+        backUp("local-path");
+        String changed = files.change("rm /a/docs/report /a/hard-link");
+        onNode("mount -o remount,size=4m " + VolumeLab.LOCAL_PATH);
+        String uids = "--output=jsonpath={.items[*].metadata.uid}";
+        String pods = lab.kubectl("get", "pods", "-n", SHOP, uids);
+        String[] overwrite = {"volumes", "restore", "a-files-0", "-n", SHOP, "--from=backup:latest", "--yes"};
+
+        CliResult refused = trial.backups().run(overwrite);
+
+        System.out.println(refused.err() + refused.out());
+        assertThat(refused.code()).isEqualTo(3);
+        assertThat(lab.kubectl("get", "pods", "-n", SHOP, uids)).isEqualTo(pods);
+        assertThat(files.change("true")).isEqualTo(changed);
+        onNode("mount -o remount,size=12m " + VolumeLab.LOCAL_PATH);
+        trial.succeeds(overwrite);
+        assertThat(files.listingAtStart()).isEqualTo(backedUp);
+    }
+
+    @Test
+    void allPvcsIncludeOneThatIsPartlyOverwritten() {
+        backUp("local-path");
+        var _ = files.change("rm -r /a/docs /a/hard-link");
+        String[] one = {"volumes", "restore", "a-files-0", "-n", SHOP, "--from=backup:latest", "--yes"};
+        String killed = killWhileWriting(one);
+        var _ = trial.backups().run("backup", "create", "--volumes");
+
+        CliResult all = trial.backups().run("volumes", "restore", "--all", "-n", SHOP, "--from=backup:latest", "--yes");
+
+        System.out.println(all.err() + all.out());
+        assertThat(all.code()).isEqualTo(5);
+        assertThat(all.out()).containsIgnoringWhitespaces(killed, "restore these PVCs first: a-files-0");
+        trial.succeeds(one);
+        assertThat(files.listingAtStart()).isEqualTo(backedUp);
+    }
+
+    @Test
     void anOutdatedResumeLeavesNewerDataAlone() {
         backUp("local-path");
         var _ = files.change("rm -r /a/docs /a/hard-link; echo damaged >/a/private");

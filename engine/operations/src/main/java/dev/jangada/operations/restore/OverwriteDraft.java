@@ -72,7 +72,7 @@ final class OverwriteDraft {
 
     /**
      * The PVCs of a set that are restored. Unless they are named, these are the ones that the newest backup among them has read: an older
-     * copy may be from before a PVC was excluded.
+     * copy may be from before a PVC was excluded. Backups also pass over a PVC that is partly overwritten, but its data is not worth keeping.
      *
      * @throws Problem if that backup lacks only some replicas of a StatefulSet
      */
@@ -86,7 +86,11 @@ final class OverwriteDraft {
             return all;
         }
         List<String> read = readBy(newest.get());
-        List<String> stored = all.stream().filter(read::contains).toList();
+        List<String> stored = all.stream()
+                .filter(pvc -> read.contains(pvc)
+                        || (pvcs.incomplete().contains(pvc)
+                                && volumes.find(new VolumeName(namespace, pvc)).isPresent()))
+                .toList();
         for (KubeObject workload : pvcs.workloads()) {
             List<String> lacking = pvcs.otherReplicas(workload, stored).stream()
                     .filter(all::contains)

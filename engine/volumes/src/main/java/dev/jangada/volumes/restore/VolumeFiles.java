@@ -189,20 +189,7 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
         VolumeContent content = storage.store().content(backup);
         Optional<RepositoryLock> lock = content.repository().lockForReading();
         try {
-            StoredTree tree = content.data().orElseThrow();
-            if (path.isBlock() != (tree.root().type() == NodeType.FILE)) {
-                throw new Problem(ExitCode.FAILED, VolumeRestoreMessage.VOLUME_MODE_DIFFERS);
-            }
-            ExcludedPaths excluded = checkTarget(files);
-            var task = new RestoreTask(
-                    data(withoutJournals(excluded, files)),
-                    tree,
-                    paths,
-                    backup.isUndoCopy() || paths.stream().anyMatch(DatabasePaths::isJournal)
-                            ? TreeRestore.Existing.REVERT
-                            : TreeRestore.Existing.REPLACE,
-                    excludedNow().plus(excluded),
-                    earlierWrite());
+            RestoreTask task = task(backup, content, files, paths);
             RestoredTree restored =
                     path.host().mover().restore(task, storage.transfer().withProgress(progress::report));
             NodeVolumes.warnings(restored, volume.name()).forEach(storage.warnings());
@@ -216,6 +203,31 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
         } finally {
             lock.ifPresent(RepositoryLock::close);
         }
+    }
+
+    @Override
+    public void check(StoredData files, List<String> paths) {
+        VolumeBackup backup = NodeVolumes.require(storage.catalog(), files);
+        RestoreTask task = task(backup, storage.store().content(backup), files, paths);
+        new TreeRestore(task.tree(), paths, storage.transfer())
+                .requireSpace(task.location().directory(path.host().root()), task.neverDeleted(), files.bytes());
+    }
+
+    private RestoreTask task(VolumeBackup backup, VolumeContent content, StoredData files, List<String> paths) {
+        StoredTree tree = content.data().orElseThrow();
+        if (path.isBlock() != (tree.root().type() == NodeType.FILE)) {
+            throw new Problem(ExitCode.FAILED, VolumeRestoreMessage.VOLUME_MODE_DIFFERS);
+        }
+        ExcludedPaths excluded = checkTarget(files);
+        return new RestoreTask(
+                data(withoutJournals(excluded, files)),
+                tree,
+                paths,
+                backup.isUndoCopy() || paths.stream().anyMatch(DatabasePaths::isJournal)
+                        ? TreeRestore.Existing.REVERT
+                        : TreeRestore.Existing.REPLACE,
+                excludedNow().plus(excluded),
+                earlierWrite());
     }
 
     /** Drops the patterns that hide a journal of a restored database. The restore has to delete it, and so its undo copy needs it. */

@@ -2,9 +2,12 @@ package dev.jangada.kube.cluster.restore;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.Json;
+import dev.jangada.kube.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 /**
  * What a restore has done with volume data.
@@ -34,9 +37,13 @@ public record DataResult(int volumes, long bytes, int waiting, List<String> kept
         var written = new ArrayList<PlannedData>();
         var kept = new ArrayList<String>();
         var waiting = new AtomicInteger();
+        Set<ObjectKey> takenOver = report.failures().stream()
+                .filter(RestoreReport.Failure::isTakenOver)
+                .map(RestoreReport.Failure::object)
+                .collect(Collectors.toSet());
         report.plan()
                 .entries((entry, number) -> entry.data()
-                        .filter(_ -> entry.writesData())
+                        .filter(_ -> entry.writesData() && !takenOver.contains(entry.target()))
                         .ifPresent(data -> {
                             if (progress.dataStep(number, DataStep.KEPT).isPresent()) {
                                 kept.add(entry.target().path());

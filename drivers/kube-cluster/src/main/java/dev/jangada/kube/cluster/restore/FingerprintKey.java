@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.UUID;
 
 /**
  * The secret key of the fingerprints in plans. It stays on this machine, outside the plans, so that a plan alone does not help to guess the
@@ -42,6 +43,11 @@ public final class FingerprintKey {
             }
             return new FingerprintKey(key);
         }
+    }
+
+    /** Tells the state directory of this key from all others, and reveals nothing about the key. */
+    public String id() {
+        return UUID.nameUUIDFromBytes(key).toString();
     }
 
     /** The fingerprint of an object's content. */

@@ -249,6 +249,14 @@ public record PlanHeader(
         return notes.stream().anyMatch(note -> note.message() == message);
     }
 
+    /** The ID of the restore that the plan undoes, if it does. */
+    public Optional<String> undoes() {
+        return notes.stream()
+                .filter(note -> note.message() == RestoreMessage.UNDOES)
+                .flatMap(note -> note.arguments().stream())
+                .findFirst();
+    }
+
     /** Where the restored content comes from. A plan that overwrites a volume has the cluster as its {@link #source}. */
     public String origin() {
         return notes.stream()

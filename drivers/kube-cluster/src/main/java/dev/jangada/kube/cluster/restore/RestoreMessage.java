@@ -113,6 +113,8 @@ public enum RestoreMessage implements Message, Coded {
     DATA_SET_FAILED("data-set-failed"),
     DATA_SET_BLOCKED("data-set-blocked"),
     DATA_SET_BEGUN("data-set-begun"),
+    DATA_COMPLETED("data-completed", Warning.Outcome.PUT_RIGHT),
+    DATA_OTHER_AWAITED("data-other-awaited", Warning.Outcome.HELD_BACK),
     DATA_OTHER_REPLICAS("data-other-replicas", Warning.Outcome.NOTED),
     DATA_REPLICAS_WITHOUT_BACKUP("data-replicas-without-backup", Warning.Outcome.NOTED),
     DATA_SET_INCOMPLETE("data-set-incomplete", Warning.Outcome.HELD_BACK),
@@ -150,6 +152,7 @@ public enum RestoreMessage implements Message, Coded {
     DATA_FAILED("data-failed"),
     DATA_HELPER_WAITS("data-helper-waits"),
     DATA_HELPER_LOST("data-helper-lost"),
+    DATA_TAKEN_OVER("data-taken-over"),
     DATA_OBJECT_STAYS("data-object-stays"),
     DATA_PVC_TAKEN("data-pvc-taken"),
     DATA_VOLUME_NOT_EMPTY("data-volume-not-empty"),
@@ -162,6 +165,7 @@ public enum RestoreMessage implements Message, Coded {
     DATA_NODE_CORDONED("data-node-cordoned"),
     MOUNTS_INCOMPLETE_DATA("mounts-incomplete-data"),
     DATA_NOT_SAVED("data-not-saved"),
+    DATA_UNDO_TOO_LARGE("data-undo-too-large"),
     DATA_HOOK_FAILED("data-hook-failed"),
     DATA_DUMP_FAILED("data-dump-failed"),
     DATA_UNLOGGED_TABLES("data-unlogged-tables", Warning.Outcome.PUT_RIGHT),
@@ -188,6 +192,7 @@ public enum RestoreMessage implements Message, Coded {
     DATA_OF_OPERATOR("data-of-operator"),
     DATA_OPERATOR_HAS_BEGUN("data-operator-has-begun"),
     DATA_CLASS_MISSING("data-class-missing"),
+    DATA_WITHOUT_CLASS("data-without-class"),
     DATA_NO_PREVIOUS_VOLUME("data-no-previous-volume"),
     STORAGE_STATE("storage-state"),
     STEPS_OF_LONGHORN("steps-of-longhorn"),
@@ -199,6 +204,9 @@ public enum RestoreMessage implements Message, Coded {
     DATA_MIXED("data-mixed"),
     DATA_NOT_CLAIMED("data-not-claimed"),
     AWAITING_HELPERS("awaiting-helpers"),
+    AWAITING_LEASE("awaiting-lease"),
+    VOLUMES_BUSY("volumes-busy"),
+    LEASE_REFUSED("lease-refused"),
     AWAITING_USERS("awaiting-users"),
     HELM_PENDING("helm-pending", Warning.Outcome.PUT_RIGHT),
     CLASS_MISSING("class-missing", Warning.Outcome.HELD_BACK),
@@ -265,7 +273,7 @@ public enum RestoreMessage implements Message, Coded {
     /** Whether a note says that the user does not get all that was asked for, even if every write succeeds. */
     public boolean leavesIncomplete(RestoreOptions options) {
         return switch (this) {
-            case OBJECTS_HELD_BACK, OBJECTS_UNUSABLE, NAMED_OBJECT_DIFFERS, NAMED_PVC_KEPT -> true;
+            case OBJECTS_HELD_BACK, OBJECTS_UNUSABLE, NAMED_OBJECT_DIFFERS, NAMED_PVC_KEPT, DATA_OTHER_AWAITED -> true;
             // What the target lacks can be added before a start.
             default ->
                 outcome == Warning.Outcome.HELD_BACK
@@ -297,6 +305,7 @@ public enum RestoreMessage implements Message, Coded {
                 || this == CLAIM_SIZE
                 || this == CLAIM_MODE
                 || this == DATA_AWAITED
+                || this == DATA_WITHOUT_CLASS
                 || this == DATA_COPY_SHARES_DIRECTORY
                 || this == DATA_NODE_GONE
                 || this == DATA_MANUAL_VOLUME_WITHOUT_NODE

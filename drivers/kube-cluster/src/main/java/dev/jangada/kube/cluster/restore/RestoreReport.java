@@ -23,7 +23,13 @@ public record RestoreReport(RestoreSummary summary, List<Failure> failures, List
     }
 
     /** An object that could not be restored. */
-    public record Failure(Action action, ObjectKey object, Reason reason) {}
+    public record Failure(Action action, ObjectKey object, Reason reason) {
+
+        /** Whether another restore has the PVC now, so that this one knows nothing about its data or its workloads. */
+        public boolean isTakenOver() {
+            return reason.message() == RestoreMessage.DATA_TAKEN_OVER;
+        }
+    }
 
     /** A warning of the server about an object. */
     public record Warning(ObjectKey object, String text) {}
@@ -91,7 +97,8 @@ public record RestoreReport(RestoreSummary summary, List<Failure> failures, List
 
     /** Whether a second try can do more; what the plan calls impossible is not tried again. */
     public boolean isWorthResuming() {
-        return ended().isEmpty() || failures.stream().anyMatch(failure -> failure.action() != Action.CANNOT);
+        return ended().isEmpty()
+                || failures.stream().anyMatch(failure -> failure.action() != Action.CANNOT && !failure.isTakenOver());
     }
 
     /** Whether everything was restored as planned, and nothing was missing in the plan. */

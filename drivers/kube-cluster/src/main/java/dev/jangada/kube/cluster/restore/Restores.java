@@ -241,8 +241,6 @@ public final class Restores {
 
     /** The ID of the restore that a plan undoes, if it does. */
     public static Stream<String> undoneBy(Plan undo) {
-        return undo.header().notes().stream()
-                .filter(note -> note.message() == RestoreMessage.UNDOES)
-                .flatMap(note -> note.arguments().stream());
+        return undo.header().undoes().stream();
     }
 }

@@ -70,6 +70,9 @@ public interface VolumeAccess {
          */
         boolean isEmpty(StoredData files);
 
+        /** Fails with {@link dev.jangada.problem.ExitCode#REFUSED} if that {@link #write} would, as far as the files in use show it. */
+        void check(StoredData files, List<String> paths);
+
         /** Stores the files while they are still in use, so that a later {@link #save} of the volume reads only what has changed. */
         void saveAhead(StoredData replacement, Progress progress);
 

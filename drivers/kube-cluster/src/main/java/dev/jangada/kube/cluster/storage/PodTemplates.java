@@ -36,6 +36,10 @@ public final class PodTemplates {
         if (spec.has("jobTemplate")) {
             return spec.at("/jobTemplate/spec/template");
         }
+        if (spec.has("jobTargetRef")) {
+            // A ScaledJob of KEDA.
+            return spec.at("/jobTargetRef/template");
+        }
         return spec.has("template") ? spec.path("template") : workload;
     }
 
@@ -54,7 +58,7 @@ public final class PodTemplates {
     }
 
     private static boolean isPod(JsonNode workload) {
-        return !workload.path("spec").has("template") && !workload.path("spec").has("jobTemplate");
+        return Stream.of("template", "jobTemplate", "jobTargetRef").noneMatch(workload.path("spec")::has);
     }
 
     /** The images of its containers, separated by commas. */
@@ -78,6 +82,18 @@ public final class PodTemplates {
                 .valueStream()
                 .anyMatch(volume -> volume.has("ephemeral")
                         && pvc.equals(claims.get(volume.path("name").asText())));
+    }
+
+    /** The names of the volumes whose files are deleted with each Pod, apart from those in memory. */
+    public static List<String> ephemeralVolumes(JsonNode workload) {
+        return of(workload)
+                .at("/spec/volumes")
+                .valueStream()
+                .filter(volume -> volume.has("ephemeral")
+                        || (volume.has("emptyDir")
+                                && volume.at("/emptyDir/medium").asText("").isEmpty()))
+                .map(volume -> volume.path("name").asText())
+                .toList();
     }
 
     /** The ordinal of the StatefulSet's Pod that gets a PVC from a claim template; empty if none does. */

@@ -51,6 +51,12 @@ public record StorageClassFacts(String name, Map<String, String> parameters) {
         return new StorageClassFacts(storageClass.at("/metadata/name").asText(""), parameters);
     }
 
+    /** The provisioner of a StorageClass; empty if its volumes are created by hand. */
+    public static Optional<String> provisioner(JsonNode storageClass) {
+        return Optional.of(storageClass.path("provisioner").asText())
+                .filter(name -> !name.equals("kubernetes.io/no-provisioner"));
+    }
+
     /** Whether the provisioner chooses a directory or a Secret by the name, labels or annotations of the PVC. */
     public boolean refersToPvcName() {
         return parameters.values().stream()

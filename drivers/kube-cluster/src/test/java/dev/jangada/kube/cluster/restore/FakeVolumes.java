@@ -37,6 +37,7 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
     volatile Runnable whileWriting = () -> {};
 
     volatile Runnable whileConnecting = () -> {};
+    volatile Runnable whileChecking = () -> {};
     volatile Runnable whileSaving = () -> {};
     volatile Runnable whileSavingAhead = () -> {};
 
@@ -108,6 +109,11 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
             @Override
             public boolean isEmpty(StoredData files) {
                 return !newVolumesHaveFiles && !contents.containsKey(place);
+            }
+
+            @Override
+            public void check(StoredData files, List<String> paths) {
+                whileChecking.run();
             }
 
             @Override

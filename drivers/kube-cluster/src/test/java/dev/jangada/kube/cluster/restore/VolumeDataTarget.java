@@ -10,7 +10,9 @@ import dev.jangada.kube.cluster.LiveCluster;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.apply.Applier;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
+import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
 import dev.jangada.kube.cluster.restore.plan.Planner;
+import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Provenance;
 import dev.jangada.kube.model.compare.Converter;
@@ -187,7 +189,6 @@ abstract class VolumeDataTarget extends RestoreTarget {
                 metadata: {namespace: %s, name: db}
                 spec:
                   replicas: %d
-                  podManagementPolicy: Parallel
                   selector: {matchLabels: {app: db}}
                   template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: db}]}}
                 """, namespace, replicas);
@@ -242,6 +243,35 @@ abstract class VolumeDataTarget extends RestoreTarget {
                 .plan(restores.create());
     }
 
+    /** Starts a StatefulSet that would lose its PVC if it were only scaled down, and returns the name of its volume. */
+    String application(String namespace) {
+        post(Made.namespace(namespace));
+        String volume = bind(namespace, "data-db-0");
+        ObjectNode set = statefulSet(namespace, 1, "data");
+        set.withObject("/spec/persistentVolumeClaimRetentionPolicy").put("whenScaled", "Delete");
+        post(set);
+        awaitRunning(namespace, 1);
+        return volume;
+    }
+
+    Plan planOverwrite(String namespace, String... paths) {
+        return planOverwrite(namespace, List.of("data-db-0"), List.of(paths));
+    }
+
+    Plan planOverwrite(String namespace, List<String> pvcs, List<String> paths) {
+        return planOverwrite(restoring.restores(), namespace, pvcs, paths);
+    }
+
+    Plan planOverwrite(Restores restores, String namespace, List<String> pvcs, List<String> paths) {
+        List<OverwritePlanner.Overwrite> volumes = pvcs.stream()
+                .map(name -> new ObjectKey(RestoredKinds.PVC, namespace, name))
+                .map(pvc -> new OverwritePlanner.Overwrite(
+                        pvc, pvc, new PlannedData(PlannedData.Use.OVERWRITE, files.find(pvc), paths, true)))
+                .toList();
+        return new OverwritePlanner(live, restores.key())
+                .plan(restores.create(), "backup:test", volumes, List.of(), files);
+    }
+
     RestoreReport undo(Plan plan) {
         return apply(restoring.planUndo(plan, live, cluster.kubeconfig()), live);
     }
@@ -251,6 +281,11 @@ abstract class VolumeDataTarget extends RestoreTarget {
     }
 
     RestoreReport apply(Plan plan, ObjectSource source, LiveSource target, Duration wait) {
+        return apply(restoring.restores(), files, plan, source, target, wait);
+    }
+
+    RestoreReport apply(
+            Restores restores, FakeVolumes volumes, Plan plan, ObjectSource source, LiveSource target, Duration wait) {
         new Applier(
                         plan,
                         Restoring.folder(plan),
@@ -258,10 +293,10 @@ abstract class VolumeDataTarget extends RestoreTarget {
                         target,
                         Converter.NONE,
                         Transform.NONE,
-                        restoring.restores().key(),
+                        restores.key(),
                         wait,
                         new RestoreListener() {})
-                .run(Optional.of(files));
+                .run(Optional.of(volumes));
         return RestoreReport.of(Restoring.folder(plan));
     }
 }

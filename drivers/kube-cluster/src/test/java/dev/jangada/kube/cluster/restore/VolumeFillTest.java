@@ -47,7 +47,7 @@ final class VolumeFillTest extends VolumeDataTarget {
 
     @Test
     void replicasGetTheirDataOnTheirOwnNodesBeforeTheyStart() {
-        ObjectNode set = statefulSet("shop", 2, "data", "wal");
+        ObjectNode set = parallelSet("shop", 2, "data", "wal");
         set.withObject("/spec/template/spec").set("affinity", Made.yaml("""
                 nodeAffinity:
                   requiredDuringSchedulingIgnoredDuringExecution:
@@ -101,7 +101,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     @Test
     void aStatefulSetWaitsForAPvcThatCannotBeRestored() {
         var source = new FakeSource().add(Made.namespace("empty")).add(claim("empty", "data-db-1", "disk"));
-        source.add(statefulSet("empty", 2, "data"));
+        source.add(parallelSet("empty", 2, "data"));
 
         Plan plan = planObjects(source, in("empty"));
 
@@ -156,9 +156,9 @@ final class VolumeFillTest extends VolumeDataTarget {
 
     @Test
     void aStatefulSetAndAppliedManifestsWaitForTheData() {
-        FakeSource source = backup("gitops", "disk", "data-db-0", "data-db-1").add(statefulSet("gitops", 2, "data"));
+        FakeSource source = backup("gitops", "disk", "data-db-0", "data-db-1").add(parallelSet("gitops", 2, "data"));
         post(Made.namespace("gitops"));
-        post(statefulSet("gitops", 0, "data"));
+        post(parallelSet("gitops", 0, "data"));
         ObjectNode manifest = claim("gitops", "data-db-0", "disk");
         manifest.withObjectProperty("spec").remove("volumeName");
         manifest.withObjectProperty("metadata").remove("annotations");
@@ -199,7 +199,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     @Test
     @Tag("nightly")
     void aQuotaNeedsNoRoomForTemporaryPvcs() {
-        FakeSource source = backup("quota", "disk", "data-db-0", "data-db-1").add(statefulSet("quota", 2, "data"));
+        FakeSource source = backup("quota", "disk", "data-db-0", "data-db-1").add(parallelSet("quota", 2, "data"));
         post(Made.namespace("quota"));
         ObjectNode quota = Made.yaml(
                 "{apiVersion: v1, kind: ResourceQuota, metadata: {namespace: quota, name: q}, spec: {hard: {persistentvolumeclaims: 2}}}");
@@ -636,5 +636,12 @@ final class VolumeFillTest extends VolumeDataTarget {
                         Made.yaml(
                                 "{nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [%s]}]}]}",
                                 node));
+    }
+
+    /** All its Pods exist while the volumes are written. */
+    private static ObjectNode parallelSet(String namespace, int replicas, String... templates) {
+        ObjectNode set = statefulSet(namespace, replicas, templates);
+        set.withObjectProperty("spec").put("podManagementPolicy", "Parallel");
+        return set;
     }
 }

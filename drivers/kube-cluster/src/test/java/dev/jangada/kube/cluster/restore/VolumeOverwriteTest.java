@@ -10,18 +10,21 @@ import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
 import dev.jangada.kube.cluster.restore.data.OutdatedWrites;
-import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.lab.Standalone;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Message;
+import dev.jangada.problem.Nature;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -265,17 +268,6 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
         return killed;
     }
 
-    /** Starts a StatefulSet that would lose its PVC if it were only scaled down, and returns the name of its volume. */
-    private String application(String namespace) {
-        post(Made.namespace(namespace));
-        String volume = bind(namespace, "data-db-0");
-        ObjectNode set = statefulSet(namespace, 1, "data");
-        set.withObject("/spec/persistentVolumeClaimRetentionPolicy").put("whenScaled", "Delete");
-        post(set);
-        awaitRunning(namespace, 1);
-        return volume;
-    }
-
     @Test
     void noWorkloadOfASetRunsBeforeAllItsVolumesAreWritten() {
         List<String> volumes = replicatedApplication("set");
@@ -360,6 +352,39 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
                 .map(each -> each.at("/metadata/uid").asText())
                 .containsExactly(pod);
         assertThat(files.contents).containsEntry(disk, FakeVolumes.BACKED_UP);
+    }
+
+    @Test
+    void aFullVolumeOrRepositoryStopsNothing() {
+        application("room");
+        JsonNode pod = pods("room").getFirst().at("/metadata/uid");
+        files.whileChecking = () -> {
+            throw new Problem(ExitCode.REFUSED, RestoreMessage.BECAUSE, "too small");
+        };
+        assertThat(reasons(apply(planOverwrite("room"), live))).containsExactly(RestoreMessage.DATA_FAILED);
+
+        files.whileChecking = () -> {};
+        files.whileSavingAhead = () -> {
+            throw new Problem(ExitCode.FAILED, Storage.FULL);
+        };
+        assertThat(reasons(apply(planOverwrite("room"), live))).containsExactly(RestoreMessage.DATA_UNDO_TOO_LARGE);
+
+        assertThat(list("room", "pods")).map(each -> each.at("/metadata/uid")).containsExactly(pod);
+    }
+
+    /** Stands in for the messages of the repository, which this module does not know. */
+    private enum Storage implements Message {
+        FULL;
+
+        @Override
+        public Nature nature() {
+            return Nature.REPOSITORY_FULL;
+        }
+
+        @Override
+        public String in(Locale locale, @Nullable Object... arguments) {
+            return "The disk is full.";
+        }
     }
 
     @Test
@@ -576,19 +601,5 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
         return Stream.of(setPath(namespace), "/apis/apps/v1/namespaces/" + namespace + "/deployments/web")
                 .filter(path -> api.get(path).at("/spec/replicas").asInt() > 0)
                 .count();
-    }
-
-    private Plan planOverwrite(String namespace, String... paths) {
-        return planOverwrite(namespace, List.of("data-db-0"), List.of(paths));
-    }
-
-    private Plan planOverwrite(String namespace, List<String> pvcs, List<String> paths) {
-        List<OverwritePlanner.Overwrite> volumes = pvcs.stream()
-                .map(name -> new ObjectKey(RestoredKinds.PVC, namespace, name))
-                .map(pvc -> new OverwritePlanner.Overwrite(
-                        pvc, pvc, new PlannedData(PlannedData.Use.OVERWRITE, files.find(pvc), paths, true)))
-                .toList();
-        return new OverwritePlanner(live, restoring.restores().key())
-                .plan(restoring.restores().create(), "backup:test", volumes, List.of(), files);
     }
 }

@@ -29,6 +29,7 @@ import dev.jangada.kube.cluster.restore.analysis.ObjectsInUse;
 import dev.jangada.kube.cluster.restore.data.DataRun;
 import dev.jangada.kube.cluster.restore.data.SetOverwriter;
 import dev.jangada.kube.cluster.restore.data.VolumeFiller;
+import dev.jangada.kube.cluster.restore.data.VolumeLeases;
 import dev.jangada.kube.cluster.restore.data.VolumeReplacer;
 import dev.jangada.kube.cluster.restore.source.DesiredState;
 import dev.jangada.kube.cluster.restore.source.RestoreOrder;
@@ -153,9 +154,10 @@ public final class Applier {
         var throttle = new Throttle();
         var requests = new Requests(target.client(), throttle);
         try (FileChannel _ = folder.state().lock();
+                var leases = VolumeLeases.acquire(plan, folder, key, target, requests, listener);
                 JournalWriter journal = JournalWriter.begin(folder.journal(), target::now, listener);
                 var volumes = new VolumeBinder(target, requests, throttle, listener::onWait, volumeTimeout)) {
-            var data = new DataRun(folder.id(), target, requests, access, journal, listener, volumeTimeout);
+            var data = new DataRun(folder.id(), target, requests, leases, access, journal, listener, volumeTimeout);
             new Run(journal, objectApplier(journal, requests), throttle, volumes, data).run();
             journal.writeEnd();
         } catch (IOException e) {

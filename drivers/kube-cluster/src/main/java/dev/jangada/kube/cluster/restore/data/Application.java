@@ -1,14 +1,9 @@
 package dev.jangada.kube.cluster.restore.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.concurrent.Backoff;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
-import dev.jangada.kube.cluster.restore.target.Requests;
-import dev.jangada.kube.cluster.restore.target.RestoreTarget;
-import dev.jangada.kube.cluster.restore.target.Throttle;
 import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.cluster.storage.StorageLocation;
@@ -18,10 +13,11 @@ import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.sanitize.NeededStatus;
 import dev.jangada.kube.model.transform.FixedAddresses;
 import dev.jangada.kube.model.transform.WorkloadSuspension;
-import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,26 +43,74 @@ public final class Application {
     private final LiveSource cluster;
     private final List<String> namespaces;
     private final TargetObjects objects;
+    private final WorkloadStopper stopper;
+
+    /** Present if only the users of these PVCs are stopped and checked. */
+    private final Optional<Set<ObjectKey>> usedPvcs;
 
     /** Makes no request yet. */
     public Application(LiveSource cluster, List<String> namespaces) {
+        this(cluster, namespaces, Optional.empty());
+    }
+
+    private Application(LiveSource cluster, List<String> namespaces, Optional<Set<ObjectKey>> usedPvcs) {
         this.cluster = cluster;
         this.namespaces = List.copyOf(namespaces);
-        this.objects = new TargetObjects(new RestoreTarget(cluster), new Requests(cluster.client(), new Throttle()));
+        this.objects = new TargetObjects(cluster);
+        this.stopper = new WorkloadStopper(objects);
+        this.usedPvcs = usedPvcs;
+    }
+
+    /** The same application, with only those {@link #workloads} and {@link #pods} that use some of its PVCs. */
+    public Application using(Set<ObjectKey> pvcs) {
+        return new Application(cluster, namespaces, Optional.of(pvcs));
     }
 
     /** The workloads, without finished Jobs and the ReplicaSets of Deployments. */
     public List<KubeObject> workloads() {
+        return usedPvcs.isEmpty()
+                ? allWorkloads().toList()
+                : distinct(users().stream().flatMap(users -> users.workloads().stream()));
+    }
+
+    private Stream<KubeObject> allWorkloads() {
         return PodTemplates.WORKLOADS.stream()
                 .flatMap(this::list)
                 .filter(workload ->
-                        !VolumeUsers.isFinishedJob(workload.tree()) && !isControlledBy(workload, DEPLOYMENT))
+                        !VolumeUsers.isFinishedJob(workload.tree()) && !isControlledBy(workload, DEPLOYMENT));
+    }
+
+    private List<VolumeUsers> users() {
+        var byNamespace = new HashMap<String, Function<ObjectKey, VolumeUsers>>();
+        return usedPvcs.orElseThrow().stream()
+                .sorted()
+                .map(pvc -> byNamespace
+                        .computeIfAbsent(pvc.namespace(), namespace -> VolumeUsers.inNamespace(cluster, namespace))
+                        .apply(pvc))
                 .toList();
     }
 
-    /** The workloads that {@link #stop} or a stopped restore has stopped. */
+    private static List<KubeObject> distinct(Stream<KubeObject> objects) {
+        var seen = new HashSet<ObjectKey>();
+        return objects.filter(object -> seen.add(object.key())).toList();
+    }
+
+    /** The autoscalers that can start Pods of the {@link #workloads} from zero. */
+    private List<KubeObject> autoscalers() {
+        Optional<List<VolumeUsers>> users = usedPvcs.map(_ -> users());
+        return allAutoscalers()
+                .filter(each -> WorkloadSuspension.scalesFromZero(each.groupKind(), each.tree()))
+                .filter(each -> users.isEmpty() || users.get().stream().anyMatch(some -> some.isScaledBy(each)))
+                .toList();
+    }
+
+    private Stream<KubeObject> allAutoscalers() {
+        return WorkloadSuspension.AUTOSCALERS.stream().flatMap(this::list);
+    }
+
+    /** The workloads of the namespaces that {@link #stop} or a stopped restore has stopped. */
     public List<KubeObject> stopped() {
-        return workloads().stream()
+        return allWorkloads()
                 .filter(workload -> WorkloadSuspension.isStopped(workload.groupKind(), workload.tree()))
                 .toList();
     }
@@ -75,16 +119,19 @@ public final class Application {
     public List<KubeObject> pods() {
         return list(PodTemplates.POD)
                 .filter(pod -> !PodTemplates.hasEnded(pod.tree()))
+                .filter(pod -> usedPvcs.isEmpty()
+                        || PodTemplates.namedPvcs(pod.tree()).stream()
+                                .map(name -> new ObjectKey(RestoredKinds.PVC, pod.namespace(), name))
+                                .anyMatch(usedPvcs.get()::contains))
                 .toList();
     }
 
     /** A workload that may create Pods, or else a Pod; empty if nothing runs. */
     public Optional<KubeObject> running() {
-        return active().or(() -> pods().stream().findFirst());
-    }
-
-    private Optional<KubeObject> active() {
-        return workloads().stream().filter(VolumeUsers::isActive).findFirst();
+        return workloads().stream()
+                .filter(VolumeUsers::isActive)
+                .findFirst()
+                .or(() -> pods().stream().findFirst());
     }
 
     /** The PVCs that have a volume, and outlive their Pods. */
@@ -153,34 +200,30 @@ public final class Application {
 
     /** Stops all workloads as {@code --stopped} does, without waiting for their Pods. */
     public void stop() {
-        Stream.concat(list(RestoredKinds.HPA), workloads().stream())
-                .forEach(workload -> update(
-                        workload.key(), tree -> WorkloadSuspension.stopAll().apply(workload.key(), tree)));
+        write(() -> stopper.stop(
+                Stream.concat(autoscalers().stream(), workloads().stream()).toList(), _ -> {}));
     }
 
     /** Waits until all Pods are gone, and returns what {@link #running runs} if a workload is started again or the time is over. */
     public Optional<KubeObject> awaitStopped() {
-        List<KubeObject> pods = pods();
-        // A StatefulSet stops its Pods one after the other.
-        long grace = pods.stream()
-                .mapToLong(pod ->
-                        pod.tree().at("/spec/terminationGracePeriodSeconds").asLong())
-                .sum();
-        Backoff.Pauses pauses = RestoreTarget.POLLING
-                .withLimit(DataRun.DELETION_TIMEOUT.plusSeconds(grace))
-                .start();
-        while (!pods.isEmpty() && !pauses.isOver() && active().isEmpty()) {
-            pauses.sleep();
-            pods = pods();
-        }
+        List<KubeObject> workloads = workloads();
+        write(() -> {
+            // A CronJob may have created one more Job before it was suspended.
+            stopper.stop(
+                    workloads.stream()
+                            .filter(each -> isControlledBy(each, CRON_JOB))
+                            .toList(),
+                    _ -> {});
+            var _ = stopper.awaitStopped(workloads, this::pods, _ -> {});
+        });
         return running();
     }
 
     /** Starts those of some workloads that are stopped, and the autoscalers. Services get their addresses back. */
     public void start(Collection<ObjectKey> workloads) {
         list(RestoredKinds.SERVICE).forEach(service -> update(service.key(), FixedAddresses::claim));
-        Stream.concat(workloads.stream(), list(RestoredKinds.HPA).map(KubeObject::key))
-                .forEach(workload -> update(workload, WorkloadSuspension::resume));
+        write(() -> Stream.concat(workloads.stream(), allAutoscalers().map(KubeObject::key))
+                .forEach(workload -> stopper.start(workload, _ -> true)));
     }
 
     /** Gives these CronJobs and autoscalers what those of a stopped application in another cluster remember in their status. */
@@ -240,28 +283,18 @@ public final class Application {
     }
 
     private void updateStatus(ObjectKey object, Consumer<ObjectNode> change) {
-        try {
-            objects.update(object, "/status", tree -> change.accept(tree.withObjectProperty("status")));
-        } catch (DataFailure failure) {
-            throw failure.reason().toProblem(ExitCode.FAILED);
-        }
+        write(() -> objects.updateStatus(object, change));
     }
 
-    /** The fields keep their managers. Otherwise, the next server-side apply that changes the replicas has a conflict. */
-    private void update(ObjectKey workload, Consumer<ObjectNode> change) {
-        var managers = new AtomicReference<JsonNode>(MissingNode.getInstance());
-        try {
-            objects.update(workload, tree -> {
-                managers.set(tree.at("/metadata/managedFields"));
-                change.accept(tree);
-            });
-            if (!managers.get().isEmpty()) {
-                objects.update(
-                        workload, tree -> tree.withObjectProperty("metadata").set("managedFields", managers.get()));
-            }
-        } catch (DataFailure failure) {
-            throw failure.reason().toProblem(ExitCode.FAILED);
-        }
+    private void update(ObjectKey object, Consumer<ObjectNode> change) {
+        write(() -> objects.updateKeepingManagers(object, change));
+    }
+
+    private static void write(Runnable writes) {
+        var _ = DataFailure.asProblem(() -> {
+            writes.run();
+            return true;
+        });
     }
 
     private Stream<KubeObject> list(GroupKind kind) {

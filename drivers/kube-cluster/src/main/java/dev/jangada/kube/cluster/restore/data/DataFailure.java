@@ -3,6 +3,8 @@ package dev.jangada.kube.cluster.restore.data;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
+import dev.jangada.kube.cluster.restore.VolumeAccess;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -29,6 +31,15 @@ final class DataFailure extends RuntimeException {
     /** Whether a ResourceQuota has no room for an object (plugin/pkg/admission/resourcequota). */
     static boolean isOfQuota(Reason reason) {
         return reason.arguments().stream().anyMatch(text -> text.contains("exceeded quota"));
+    }
+
+    /** For work outside a restore, which has no journal for its failure. */
+    static <T> T asProblem(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (DataFailure failure) {
+            throw failure.reason().toProblem(ExitCode.FAILED);
+        }
     }
 
     /** Calls the {@link VolumeAccess}, whose problems concern only the volumes in question. */

@@ -49,6 +49,8 @@ public final class DataRun {
     final RestoreListener listener;
     final Duration timeout;
     final WantedPvcs wanted;
+    final WorkloadStopper stopper;
+    final VolumeLeases leases;
     private final Optional<VolumeAccess> access;
     private final AtomicLong expectedBytes = new AtomicLong();
     private final AtomicLong writtenBytes = new AtomicLong();
@@ -64,6 +66,7 @@ public final class DataRun {
             String id,
             RestoreTarget target,
             Requests requests,
+            VolumeLeases leases,
             Optional<VolumeAccess> access,
             JournalWriter journal,
             RestoreListener listener,
@@ -71,6 +74,8 @@ public final class DataRun {
         this.id = id;
         this.objects = new TargetObjects(target, requests);
         this.wanted = new WantedPvcs(target.source());
+        this.stopper = new WorkloadStopper(objects);
+        this.leases = leases;
         this.access = access;
         this.journal = journal;
         this.listener = listener;
@@ -79,6 +84,7 @@ public final class DataRun {
 
     /** Creates a helper Pod for some PVCs, in place of those that earlier runs have left. */
     ObjectKey startHelper(List<KubeObject> pvcs, Placement placement, String formerNode) {
+        leases.require(pvcs.getFirst().namespace());
         removeHelpers(
                 pvcs.getFirst().namespace(), pvcs.stream().map(KubeObject::name).toList());
         ObjectNode pod = DataFailure.ofAccess(() -> access.orElseThrow().helperPod(pvcs, placement.model()));
@@ -103,7 +109,7 @@ public final class DataRun {
     }
 
     /** The helper Pods of any restore that mount one of some PVCs. */
-    List<KubeObject> helpers(String namespace, List<String> pvcs) {
+    private List<KubeObject> helpers(String namespace, List<String> pvcs) {
         return TargetObjects.list(
                 objects.target().source(),
                 PodTemplates.POD,
@@ -191,6 +197,7 @@ public final class DataRun {
     /** Without its helper Pod, a volume may have been unmounted, or another restore may have taken it over. */
     void requireRunning(KubeObject helper) {
         if (running(helper.key()).filter(now -> now.uid().equals(helper.uid())).isEmpty()) {
+            leases.require(helper.namespace());
             throw new DataFailure(RestoreMessage.DATA_HELPER_LOST, helper.key().path());
         }
     }

@@ -130,7 +130,13 @@ final class HeldPvcs {
             var _ = objects.create(pvc);
             return restored;
         }
-        return "pvc-" + objects.create(pvc);
+        return "pvc-" + createForProvisioner(pvc, claim);
+    }
+
+    /** Creates a PVC that asks for a volume of the {@link VolumeSize}, if quota and LimitRange allow that, and returns its uid. */
+    String createForProvisioner(ObjectNode pvc, Claim claim) {
+        ObjectNode larger = pvc.deepCopy();
+        return objects.create(VolumeSize.enlarge(larger, claim) && objects.mayCreate(larger) ? larger : pvc);
     }
 
     ObjectNode temporaryManifest(Claim claim) {
@@ -153,6 +159,11 @@ final class HeldPvcs {
         DataMarks.annotations(pvc).put(DataMarks.TEMPORARY_FOR, claim.key().name());
         DataMarks.labels(pvc).put(DataMarks.RESTORE_LABEL, run.id);
         pvc.set("spec", model.path("spec"));
+        if (model.path("spec").has("selector")
+                && objects.provisions(model.at("/spec/storageClassName").asText(""))) {
+            // Provisioners refuse a selector. The real PVC keeps it, because that field is immutable for its chart too.
+            pvc.withObjectProperty("spec").remove("selector");
+        }
         VolumeBodies.removeVolume(pvc);
         return pvc;
     }

@@ -45,6 +45,11 @@ public final class PvcSets {
         return names(_ -> true);
     }
 
+    /** Those whose data a restore has overwritten only in part. */
+    public List<String> incomplete() {
+        return names(pvc -> !DataMarks.incompleteSince(pvc).isEmpty());
+    }
+
     /** The workloads that have PVCs, without those that another workload has created. */
     public List<KubeObject> workloads() {
         return workloads.stream()

@@ -58,7 +58,7 @@ final class PvcSwap {
         ObjectNode spec = pvc.withObjectProperty("spec");
         spec.remove("volumeName");
         if (!replacement.storageClass().isEmpty()) {
-            spec.put("storageClassName", replacement.storageClass()).remove("selector");
+            spec.put("storageClassName", replacement.storageClass());
         }
         return pvc;
     }
@@ -82,12 +82,9 @@ final class PvcSwap {
             }
             pauses.sleep();
         }
-        JsonNode managers = replacement.pvc().at("/metadata/managedFields");
-        if (!managers.isEmpty()
-                && !entry.has(PlannedData.Use.RESERVE)
-                && planned().isEmpty()) {
+        if (!entry.has(PlannedData.Use.RESERVE) && planned().isEmpty()) {
             // Otherwise, the next server-side apply that changes the PVC has a conflict.
-            objects.update(key, pvc -> pvc.withObjectProperty("metadata").set("managedFields", managers));
+            objects.setManagers(key, replacement.pvc().at("/metadata/managedFields"));
         }
     }
 

@@ -63,7 +63,8 @@ final class RealPvcs {
         VolumeBodies.removeBindMarks(pvc);
         DataMarks.labels(pvc).put(DataMarks.RESTORE_LABEL, run.id);
         DataMarks.annotations(pvc).put(DataMarks.PROVISIONING, run.id);
-        var _ = objects.create(pvc);
+        pvc.withObjectProperty("spec").remove("selector");
+        var _ = held.createForProvisioner(pvc, claim);
         return own(claim).orElseThrow(() -> new DataFailure(RestoreMessage.DATA_PVC_TAKEN));
     }
 

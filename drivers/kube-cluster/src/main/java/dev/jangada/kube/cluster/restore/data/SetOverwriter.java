@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  */
 public final class SetOverwriter {
 
+    private final DataRun run;
     private final List<VolumeOverwriter> volumes;
     private final SequencedMap<ObjectKey, Reason> failures = new LinkedHashMap<>();
 
@@ -32,6 +33,7 @@ public final class SetOverwriter {
                 .filter(entry -> entry.data().orElseThrow().files().isPresent())
                 .map(PlanEntry::target)
                 .toList();
+        this.run = run;
         this.volumes = entries.stream()
                 .map(entry -> new VolumeOverwriter(run, header, entry, set))
                 .toList();
@@ -47,7 +49,7 @@ public final class SetOverwriter {
         } catch (RuntimeException e) {
             if (Interruption.caused(e)) {
                 cleanUp(e, () -> {
-                    if (volumes.stream().allMatch(VolumeOverwriter::isUsable)) {
+                    if (!isTakenOver() && volumes.stream().allMatch(VolumeOverwriter::isUsable)) {
                         volumes.forEach(VolumeOverwriter::dropHelper);
                         volumes.forEach(VolumeOverwriter::giveBack);
                     }
@@ -60,15 +62,23 @@ public final class SetOverwriter {
     private List<EntryResult> stopWriteAndStart() {
         overwrite(volumes.stream().filter(VolumeOverwriter::isPending).toList());
         untilFailure(volumes, VolumeOverwriter::markComplete);
-        boolean hasFailed = !failures.isEmpty();
+        if (isTakenOver()) {
+            // Whatever else has failed, the workloads and helper Pods are no longer those of this restore.
+            Optional<Reason> why = Optional.of(Reason.of(RestoreMessage.DATA_TAKEN_OVER));
+            return volumes.stream().map(volume -> volume.result(why)).toList();
+        }
         boolean mayStart = true;
         for (VolumeOverwriter volume : volumes) {
-            mayStart &= !(hasFailed && volume.isTakenOver()) && attempt(volume, VolumeOverwriter::release);
+            mayStart &= attempt(volume, VolumeOverwriter::release);
         }
         if (mayStart) {
             volumes.forEach(volume -> attempt(volume, VolumeOverwriter::start));
         }
         return volumes.stream().map(volume -> volume.result(failure(volume))).toList();
+    }
+
+    private boolean isTakenOver() {
+        return run.leases.isLost(volumes.getFirst().key().namespace());
     }
 
     private void overwrite(List<VolumeOverwriter> pending) {
@@ -101,8 +111,8 @@ public final class SetOverwriter {
             untilFailure(pending, VolumeOverwriter::mountAhead);
             var saved = new ArrayList<VolumeOverwriter>();
             untilFailure(pending, volume -> {
-                if (volume.savesAhead()) {
-                    volume.saveAhead();
+                if (volume.worksAhead()) {
+                    volume.workAhead();
                     saved.add(volume);
                 }
             });
@@ -117,16 +127,11 @@ public final class SetOverwriter {
         }
     }
 
-    /** An interrupted thread could send no requests. */
     private static void cleanUp(RuntimeException cause, Runnable work) {
-        boolean isInterrupted = Thread.interrupted();
         try {
-            work.run();
+            Interruption.postponedFor(work);
         } catch (RuntimeException second) {
             cause.addSuppressed(second);
-        }
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -1,7 +1,10 @@
 package dev.jangada.kube.cluster.restore.data;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Backoff;
+import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.ResourcePath;
 import dev.jangada.kube.cluster.client.ApiClient;
 import dev.jangada.kube.cluster.client.ApiRequest;
@@ -11,6 +14,7 @@ import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.target.Refusal;
 import dev.jangada.kube.cluster.restore.target.Requests;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
+import dev.jangada.kube.cluster.restore.target.Throttle;
 import dev.jangada.kube.cluster.storage.StorageClassFacts;
 import dev.jangada.kube.model.FieldSelector;
 import dev.jangada.kube.model.Glob;
@@ -26,6 +30,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -36,12 +42,19 @@ final class TargetObjects {
 
     private static final int MAX_CONFLICTS = 20;
 
+    /** Has the fields of {@link #updateKeepingManagers} between its two writes. After a kill there, the next call drops it. */
+    static final String INTERIM_MANAGER = Requests.FIELD_MANAGER + "-stop";
+
     private final RestoreTarget target;
     private final Requests requests;
 
     TargetObjects(RestoreTarget target, Requests requests) {
         this.target = target;
         this.requests = requests;
+    }
+
+    TargetObjects(LiveSource cluster) {
+        this(new RestoreTarget(cluster), new Requests(cluster.client(), new Throttle()));
     }
 
     RestoreTarget target() {
@@ -77,6 +90,14 @@ final class TargetObjects {
                 || find(new ObjectKey(StorageClassFacts.KIND, "", storageClass))
                         .map(found -> StorageClassFacts.of(found.tree()).choosesDirectory())
                         .orElse(true);
+    }
+
+    /** Whether a class exists, and its volumes are not created by hand. */
+    boolean provisions(String storageClass) {
+        return !storageClass.isEmpty()
+                && find(new ObjectKey(StorageClassFacts.KIND, "", storageClass))
+                        .flatMap(found -> StorageClassFacts.provisioner(found.tree()))
+                        .isPresent();
     }
 
     /** Changes a PersistentVolume, as {@link #update}. */
@@ -118,13 +139,52 @@ final class TargetObjects {
         }
     }
 
-    /** Changes the newest version of an object, if it exists. The change is made again if someone else has written it meanwhile. */
-    void update(ObjectKey key, Consumer<ObjectNode> change) {
-        update(key, "", change);
+    /** Whether admission would accept the creation of an object, if its name were free. */
+    boolean mayCreate(ObjectNode object) {
+        ObjectKey key = KubeObject.of(object).key();
+        String path = ResourcePath.collection(kind(key), key.namespace()) + Requests.QUERY + "&dryRun=All";
+        try {
+            var _ = requests.sendIdempotent(ApiRequest.of("POST", path, ApiClient.JSON, Json.bytes(object)));
+            return true;
+        } catch (ApiStatusException failure) {
+            return failure.status() == Refusal.CONFLICT;
+        }
     }
 
-    /** @param subresource such as {@code /status} */
-    void update(ObjectKey key, String subresource, Consumer<ObjectNode> change) {
+    /** Changes the newest version of an object, if it exists. The change is made again if someone else has written it meanwhile. */
+    void update(ObjectKey key, Consumer<ObjectNode> change) {
+        put(key, Requests.QUERY, change);
+    }
+
+    /** As {@link #update}, and the fields keep their managers. Otherwise, the next server-side apply that changes one has a conflict. */
+    void updateKeepingManagers(ObjectKey key, Consumer<ObjectNode> change) {
+        var before = new AtomicReference<ObjectNode>(Json.object());
+        var isChanged = new AtomicBoolean();
+        put(key, "?fieldManager=" + INTERIM_MANAGER, tree -> {
+            before.set(tree.deepCopy());
+            change.accept(tree);
+            isChanged.set(!tree.equals(before.get()));
+        });
+        if (before.get().at("/metadata/managedFields") instanceof ArrayNode managers
+                && (isChanged.get() || managers.findValuesAsText("manager").contains(INTERIM_MANAGER))) {
+            setManagers(
+                    key, managers.removeIf(each -> each.path("manager").asText().equals(INTERIM_MANAGER)));
+        }
+    }
+
+    /** Replaces the field managers of an object, unless none are given. The server accepts that only in a write that changes nothing else. */
+    void setManagers(ObjectKey key, JsonNode managers) {
+        if (!managers.isEmpty()) {
+            update(key, tree -> tree.withObjectProperty("metadata").set("managedFields", managers));
+        }
+    }
+
+    /** As {@link #update}, for the subresource {@code status}. */
+    void updateStatus(ObjectKey key, Consumer<ObjectNode> change) {
+        put(key, "/status" + Requests.QUERY, tree -> change.accept(tree.withObjectProperty("status")));
+    }
+
+    private void put(ObjectKey key, String suffix, Consumer<ObjectNode> change) {
         for (int attempt = 1; ; attempt++) {
             Optional<KubeObject> live = find(key);
             if (live.isEmpty()) {
@@ -136,8 +196,8 @@ final class TargetObjects {
                 return;
             }
             try {
-                var _ = requests.sendIdempotent(ApiRequest.of(
-                        "PUT", path(key) + subresource + Requests.QUERY, ApiClient.JSON, Json.bytes(tree)));
+                var _ = requests.sendIdempotent(
+                        ApiRequest.of("PUT", path(key) + suffix, ApiClient.JSON, Json.bytes(tree)));
                 return;
             } catch (ApiStatusException failure) {
                 if (failure.status() != Refusal.CONFLICT || attempt == MAX_CONFLICTS) {
@@ -153,7 +213,17 @@ final class TargetObjects {
      * @throws DataFailure if it still exists after the timeout
      */
     void delete(KubeObject object, Duration timeout) {
-        requestDeletion(object, Json.object());
+        requestDeletion(object);
+        awaitDeletion(object, timeout);
+    }
+
+    /** As {@link #delete}, and what the object owns stays. */
+    void deleteAlone(KubeObject object, Duration timeout) {
+        requestDeletion(object, Json.object().put("propagationPolicy", "Orphan"));
+        awaitDeletion(object, timeout);
+    }
+
+    private void awaitDeletion(KubeObject object, Duration timeout) {
         Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(timeout).start();
         while (find(object.key())
                 .filter(live -> live.uid().equals(object.uid()))
@@ -169,6 +239,11 @@ final class TargetObjects {
     /** Deletes a Pod without waiting for its node. */
     void deleteAtOnce(KubeObject pod) {
         requestDeletion(pod, Json.object().put("gracePeriodSeconds", 0));
+    }
+
+    /** Deletes an object without waiting. */
+    void requestDeletion(KubeObject object) {
+        requestDeletion(object, Json.object());
     }
 
     private void requestDeletion(KubeObject object, ObjectNode options) {

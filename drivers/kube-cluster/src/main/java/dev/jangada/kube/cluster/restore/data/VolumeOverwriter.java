@@ -16,6 +16,8 @@ import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoredKinds;
+import dev.jangada.kube.cluster.restore.StoredData;
+import dev.jangada.kube.cluster.restore.VolumeAccess;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.cluster.storage.StorageLocation;
@@ -32,6 +34,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The steps with which {@link SetOverwriter} writes backed-up files into the volume of one existing PVC. Each can be repeated. */
@@ -59,11 +63,7 @@ final class VolumeOverwriter {
     private String node = "";
 
     VolumeOverwriter(DataRun run, PlanHeader header, Numbered numbered, List<ObjectKey> set) {
-        this.undone = header.notes().stream()
-                .filter(note -> note.message() == RestoreMessage.UNDOES)
-                .map(note -> note.arguments().getFirst())
-                .findFirst()
-                .orElse("");
+        this.undone = header.undoes().orElse("");
         this.run = run;
         this.objects = run.objects;
         this.cluster = objects.target().source();
@@ -84,12 +84,6 @@ final class VolumeOverwriter {
     boolean isPending() {
         return data.files().isPresent()
                 && run.journal.progress().dataStep(number, DataStep.WRITTEN).isEmpty();
-    }
-
-    /** Whether another restore is writing to the PVC. */
-    boolean isTakenOver() {
-        return run.helpers(key.namespace(), List.of(key.name())).stream()
-                .anyMatch(helper -> !DataMarks.restoreOf(helper).equals(run.id));
     }
 
     EntryResult result(Optional<Reason> failure) {
@@ -150,8 +144,12 @@ final class VolumeOverwriter {
     }
 
     void findUsers() {
-        users = VolumeUsers.of(cluster, key);
-        requireNone(users.obstacle());
+        requireNone(readUsers().obstacle());
+    }
+
+    VolumeUsers readUsers() {
+        users = VolumeUsers.withAutoscalers(cluster, key);
+        return users;
     }
 
     /** Tries to mount the volume beside its running Pods. Then a disk stays attached when they stop, and the write can begin at once. */
@@ -191,7 +189,6 @@ final class VolumeOverwriter {
     /** Whether its files are whole, and no write to them may be under way. */
     boolean isUsable() {
         return isComplete()
-                && !isTakenOver()
                 && !(isPending()
                         && run.journal
                                 .progress()
@@ -201,12 +198,12 @@ final class VolumeOverwriter {
 
     /** Starts the workloads that were stopped for a write that will not happen. */
     void giveBack() {
-        users = VolumeUsers.of(cluster, key);
+        var _ = readUsers();
         start();
     }
 
-    boolean savesAhead() {
-        return ownHelper.isStarted() && data.savesCurrent() && allPodsRun();
+    boolean worksAhead() {
+        return ownHelper.isStarted() && allPodsRun();
     }
 
     /** A Pod that has moved to another node waits for the disk that a helper Pod holds. Then the application is down already. */
@@ -214,19 +211,42 @@ final class VolumeOverwriter {
         return VolumeUsers.pods(cluster, set).stream().allMatch(DataRun::isRunning);
     }
 
-    /** Tries to save most of the current files while their Pods still run. */
-    void saveAhead() {
+    /** While the Pods still run, checks that the files will fit, and tries to save most of the current ones. */
+    void workAhead() {
+        StoredData wanted = data.files().orElseThrow();
+        var obstacle = new AtomicReference<Optional<Reason>>(Optional.empty());
         try {
             ownHelper
                     .awaitRunning(MOUNT_AHEAD_TIMEOUT)
                     .ifPresent(helper -> Watched.by(() -> requireUndisturbed(helper))
-                            .run(() -> run.withFiles(
-                                    helper,
-                                    pvc(),
-                                    files -> files.saveAhead(data.files().orElseThrow(), run.listener::onDataSaved))));
+                            .run(() -> run.withFiles(helper, pvc(), files -> obstacle.set(workAhead(files, wanted)))));
         } catch (DataFailure failure) {
             // Files in use may be the cause. Any other is reported when the rest is saved.
             System.getLogger(VolumeOverwriter.class.getName()).log(System.Logger.Level.DEBUG, "saving ahead", failure);
+        }
+        requireNone(obstacle.get());
+    }
+
+    /** Returns what a stop would not change. */
+    private Optional<Reason> workAhead(VolumeAccess.OpenVolume files, StoredData wanted) {
+        try {
+            files.check(wanted, data.paths());
+        } catch (Problem problem) {
+            if (problem.exitCode() == ExitCode.REFUSED) {
+                return Optional.of(Reason.of(RestoreMessage.DATA_FAILED, problem.localized()));
+            }
+            throw problem;
+        }
+        try {
+            if (data.savesCurrent()) {
+                files.saveAhead(wanted, run.listener::onDataSaved);
+            }
+            return Optional.empty();
+        } catch (Problem problem) {
+            if (problem.isRepositoryFull()) {
+                return Optional.of(Reason.of(RestoreMessage.DATA_UNDO_TOO_LARGE, problem.localized()));
+            }
+            throw problem;
         }
     }
 
@@ -266,6 +286,7 @@ final class VolumeOverwriter {
                     }
                     requireNoNeighbours(pvc, DataRun.node(helper));
                     requireUnused();
+                    run.leases.require(key.namespace());
                     run.journal.writeDataStep(number, DataStep.WRITING, volume);
                     objects.update(key, tree -> {
                         DataMarks.annotations(tree).put(DataMarks.INCOMPLETE_ANNOTATION, run.id);
@@ -320,52 +341,32 @@ final class VolumeOverwriter {
     }
 
     void stop() {
-        users.toStop().forEach(workload -> objects.update(workload.key(), users::stop));
+        run.leases.require(key.namespace());
+        run.stopper.stop(users.toStop(), users::mark);
     }
 
     void awaitStopped() {
         if (!users.pods().isEmpty()) {
             run.listener.onWait(Reason.of(RestoreMessage.AWAITING_USERS, key.path()));
         }
-        long grace = users.pods().stream()
-                .mapToLong(pod ->
-                        pod.tree().at("/spec/terminationGracePeriodSeconds").asLong())
-                .max()
-                .orElse(0);
-        // A StatefulSet stops its Pods one after the other.
-        Duration timeout = DataRun.DELETION_TIMEOUT.plusSeconds(grace
-                * Math.max(
-                        1,
-                        users.workloads().stream()
-                                .mapToLong(each ->
-                                        each.tree().at("/status/replicas").asLong())
-                                .sum()));
-        Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(timeout).start();
-        for (List<KubeObject> pods = VolumeUsers.pods(cluster, key);
-                !pods.isEmpty();
-                pods = VolumeUsers.pods(cluster, key)) {
-            requireStopped(users.toStop());
-            if (pauses.isOver()) {
-                throw new DataFailure(
-                        RestoreMessage.DATA_OBJECT_STAYS, pods.getFirst().key().toString());
-            }
-            pauses.sleep();
-        }
-    }
-
-    private void requireStopped(List<KubeObject> workloads) {
-        for (KubeObject workload : workloads) {
-            objects.find(workload.key()).filter(VolumeUsers::isActive).ifPresent(active -> {
-                throw cameBack(active);
-            });
-        }
+        run.stopper
+                .awaitStopped(users.workloads(), () -> VolumeUsers.pods(cluster, key), users::mark)
+                .ifPresent(left -> {
+                    throw left.groupKind().equals(PodTemplates.POD)
+                            ? new DataFailure(
+                                    RestoreMessage.DATA_OBJECT_STAYS, left.key().toString())
+                            : cameBack(left);
+                });
     }
 
     private void requireUnused() {
         List<KubeObject> pods = VolumeUsers.pods(cluster, set);
         if (!pods.isEmpty()) {
-            set.forEach(pvc -> requireStopped(VolumeUsers.of(cluster, pvc).workloads()));
-            throw cameBack(pods.getFirst());
+            throw cameBack(set.stream()
+                    .flatMap(pvc -> VolumeUsers.of(cluster, pvc).workloads().stream())
+                    .filter(VolumeUsers::isActive)
+                    .findFirst()
+                    .orElse(pods.getFirst()));
         }
     }
 
@@ -465,7 +466,7 @@ final class VolumeOverwriter {
     /** Unmounts the volume, and fails if its data is incomplete. */
     void release() {
         String incomplete = DataMarks.incompleteSince(pvc());
-        users = VolumeUsers.of(cluster, key);
+        var _ = readUsers();
         if (!incomplete.isEmpty()) {
             // A workload that was started meanwhile must not run on incomplete data.
             stop();
@@ -480,9 +481,11 @@ final class VolumeOverwriter {
     }
 
     void start() {
-        users.stopped()
-                .forEach(workload -> objects.update(
-                        workload.key(),
-                        tree -> users.start(tree, other -> objects.find(other).isPresent())));
+        start(other -> objects.find(other).isPresent());
+    }
+
+    /** Starts the workloads that wait for no other PVC that exists. */
+    void start(Predicate<ObjectKey> exists) {
+        users.stopped().forEach(workload -> run.stopper.start(workload.key(), tree -> users.unmark(tree, exists)));
     }
 }

@@ -298,6 +298,7 @@ public final class VolumeReplacer {
     }
 
     private void swapIn(Part part, String volume) {
+        run.leases.require(part.entry.namespace());
         if (part.swap
                 .planned()
                 .filter(pvc -> !DataMarks.volumeName(pvc).equals(volume))
@@ -377,12 +378,7 @@ public final class VolumeReplacer {
                 && !kept.isEmpty()
                 && run.journal.progress().dataStep(part.number, DataStep.MIXED).isEmpty()) {
             run.journal.writeDataStep(part.number, DataStep.MIXED, TextNode.valueOf(kept));
-            String origin = header.notes().stream()
-                    .filter(note -> note.message() == RestoreMessage.OVERWRITES)
-                    .map(note -> note.arguments().getFirst())
-                    .findFirst()
-                    .orElseThrow();
-            throw new DataFailure(RestoreMessage.DATA_MIXED, restored, kept, part.entry.namespace(), origin);
+            throw new DataFailure(RestoreMessage.DATA_MIXED, restored, kept, part.entry.namespace(), header.origin());
         }
     }
 
@@ -393,19 +389,19 @@ public final class VolumeReplacer {
     /** Starts the workloads that wait for no other PVC. The result comes last, so a resumed restore starts them too. */
     private void finish(Part part) {
         ObjectKey key = part.entry.target();
+        run.leases.require(key.namespace());
         part.inPlace.unmount();
         Optional<KubeObject> pvc = objects.find(key);
         String incomplete = pvc.map(DataMarks::incompleteSince).orElse("");
         if (!incomplete.isEmpty()) {
             throw new DataFailure(RestoreMessage.DATA_INCOMPLETE, incomplete);
         }
-        VolumeUsers users = VolumeUsers.of(objects.target().source(), key);
-        requireOneAge(part, users);
+        requireOneAge(part, part.inPlace.readUsers());
         // Another PVC of this restore may be missing only for the moment.
         Predicate<ObjectKey> exists =
                 other -> all.stream().anyMatch(each -> each.entry.target().equals(other))
                         || objects.find(other).isPresent();
-        users.stopped().forEach(workload -> objects.update(workload.key(), tree -> users.start(tree, exists)));
+        part.inPlace.start(exists);
         Outcome outcome = part.entry.has(PlannedData.Use.RESERVE) ? Outcome.CREATED : Outcome.CHANGED;
         boolean isSame = isKept(part) && part.swap.planned().isPresent();
         open.remove(part);

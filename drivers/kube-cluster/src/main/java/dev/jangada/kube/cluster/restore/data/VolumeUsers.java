@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /**
  * The Pods that mount a PVC, and the workloads that create such Pods.
  *
- * @param workloads those that no other workload controls, and unfinished Jobs
+ * @param workloads those that no other workload controls, and unfinished Jobs; after them, any {@link #withAutoscalers autoscalers}
  * @param pods those that have not ended, without helper Pods
  */
 public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeObject> pods) {
@@ -47,6 +47,33 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
      */
     public static VolumeUsers of(ObjectSource cluster, ObjectKey pvc) {
         return of(pvc, (kind, wanted) -> TargetObjects.list(cluster, kind, pvc.namespace(), wanted));
+    }
+
+    /**
+     * As {@link #of}, for a stop or a start: the workloads include the autoscalers that can give them Pods from zero.
+     *
+     * @throws dev.jangada.problem.Problem if the cluster cannot be read
+     */
+    public static VolumeUsers withAutoscalers(ObjectSource cluster, ObjectKey pvc) {
+        VolumeUsers users = of(cluster, pvc);
+        Stream<KubeObject> autoscalers = WorkloadSuspension.AUTOSCALERS.stream()
+                .flatMap(kind -> TargetObjects.list(cluster, kind, pvc.namespace(), users::isScaledBy).stream());
+        return new VolumeUsers(
+                pvc, Stream.concat(users.workloads.stream(), autoscalers).toList(), users.pods);
+    }
+
+    /** Whether an autoscaler can start Pods that mount the PVC, or is stopped for it. */
+    boolean isScaledBy(KubeObject autoscaler) {
+        ObjectNode tree = autoscaler.tree();
+        JsonNode target = tree.at("/spec/scaleTargetRef");
+        Predicate<KubeObject> isTarget =
+                workload -> workload.kind().equals(target.path("kind").asText("Deployment"))
+                        && workload.name().equals(target.path("name").asText());
+        return autoscaler.namespace().equals(pvc.namespace())
+                && (stoppedFor(tree).contains(pvc.name())
+                        || (WorkloadSuspension.scalesFromZero(autoscaler.groupKind(), tree)
+                                && (PodTemplates.mounts(tree, pvc.name())
+                                        || workloads.stream().anyMatch(isTarget))));
     }
 
     /** For the PVCs of one namespace, of which it reads each kind only once. Thread-safe. */
@@ -156,9 +183,15 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
 
     /** The Pods, and the workloads that will have one soon. */
     public List<KubeObject> running() {
-        Stream<KubeObject> starting = workloads.stream()
-                .filter(workload -> isActive(workload) && !workload.kind().equals("CronJob"));
-        return Stream.concat(pods.stream(), starting).toList();
+        return Stream.concat(pods.stream(), workloads.stream().filter(VolumeUsers::runsPods))
+                .toList();
+    }
+
+    /** Whether a workload has Pods now, or is about to. */
+    public static boolean runsPods(KubeObject workload) {
+        return isActive(workload)
+                && !workload.kind().equals("CronJob")
+                && !WorkloadSuspension.isAutoscaler(workload.groupKind());
     }
 
     /** The node on which all Pods run; empty if there are none, or several. */
@@ -197,6 +230,9 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
     }
 
     private static boolean isActive(GroupKind kind, JsonNode workload) {
+        if (WorkloadSuspension.isAutoscaler(kind) && !kind.equals(RestoredKinds.HPA)) {
+            return WorkloadSuspension.scalesFromZero(kind, workload);
+        }
         if (kind.kind().equals("DaemonSet") || kind.equals(RestoredKinds.HPA)) {
             return !WorkloadSuspension.isStopped(kind, workload);
         }
@@ -217,26 +253,25 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
         return PodTemplates.mounts(object, pvc);
     }
 
-    /** Stops a workload in place. Its annotations say how it is started again, and for which PVCs it waits. */
-    public void stop(ObjectNode workload) {
+    /** Notes in a workload that is being stopped that it waits for the PVC. */
+    void mark(ObjectNode workload) {
         Set<String> pvcs = stoppedFor(workload);
         pvcs.add(pvc.name());
-        WorkloadSuspension.stopAll().apply(KubeObject.of(workload).key(), workload);
         DataMarks.annotations(workload).put(DataMarks.STOPPED_FOR, String.join(",", pvcs));
     }
 
-    /** Starts a workload in place, unless it waits for another PVC that still exists. */
-    void start(ObjectNode workload, Predicate<ObjectKey> exists) {
+    /** Takes back {@link #mark}, and returns whether the workload can start, because it waits for no other PVC that still exists. */
+    boolean unmark(ObjectNode workload, Predicate<ObjectKey> exists) {
         Set<String> pvcs = stoppedFor(workload);
         if (!pvcs.remove(pvc.name())) {
-            return;
+            return false;
         }
-        if (pvcs.stream().noneMatch(other -> exists.test(new ObjectKey(pvc.groupKind(), pvc.namespace(), other)))) {
-            DataMarks.annotations(workload).remove(DataMarks.STOPPED_FOR);
-            WorkloadSuspension.resume(workload);
-        } else {
+        if (pvcs.stream().anyMatch(other -> exists.test(new ObjectKey(pvc.groupKind(), pvc.namespace(), other)))) {
             DataMarks.annotations(workload).put(DataMarks.STOPPED_FOR, String.join(",", pvcs));
+            return false;
         }
+        DataMarks.annotations(workload).remove(DataMarks.STOPPED_FOR);
+        return true;
     }
 
     private static Set<String> stoppedFor(JsonNode workload) {
@@ -254,7 +289,8 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
                         .at("/metadata/managedFields")
                         .valueStream()
                         .filter(entry -> !entry.path("subresource").asText().equals("status")
-                                && !entry.path("manager").asText().equals(Requests.FIELD_MANAGER))
+                                && !List.of(Requests.FIELD_MANAGER, TargetObjects.INTERIM_MANAGER)
+                                        .contains(entry.path("manager").asText()))
                         .max(Comparator.comparing((JsonNode entry) ->
                                         entry.at("/fieldsV1/f:spec").has("f:replicas"))
                                 .thenComparing(entry -> entry.path("time").asText()))

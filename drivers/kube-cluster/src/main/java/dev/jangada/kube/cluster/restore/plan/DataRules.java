@@ -34,6 +34,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which PVCs get a new volume, which keep the volume that they have, and which get their backed-up files. The rules are in
@@ -55,6 +57,7 @@ final class DataRules {
 
     private final VolumeNodes nodes;
     private final StorageClasses classes;
+    private @Nullable Boolean hasFreeVolume;
     private boolean hasAskedHosts;
     private Optional<Reason> hostObstacle = Optional.empty();
 
@@ -335,7 +338,10 @@ final class DataRules {
     private Verdict withFiles(Claim claim) {
         FormerVolume former = claim.former();
         String bound = claim.bound();
-        boolean isGone = options.volumes() == VolumePolicy.PROVISION || !isWorthBinding(former) || wasReplaced(claim);
+        boolean isGone = options.volumes() == VolumePolicy.PROVISION
+                || !isWorthBinding(former)
+                || wasReplaced(claim)
+                || leavesItsStorage(claim);
         if (!bound.isEmpty()) {
             if (isGone && !inventory.hasVolume(bound)) {
                 return Verdict.cannot(true, Reason.of(RestoreMessage.DATA_PVC_WITHOUT_VOLUME, bound));
@@ -398,6 +404,31 @@ final class DataRules {
                         .isPresent();
     }
 
+    /**
+     * Whether a mapping or a modifier gives a PVC a class that its former volume cannot have. A PersistentVolume that is restored gets the
+     * new name too, which is right if the class has the same provisioner.
+     */
+    private boolean leavesItsStorage(Claim claim) {
+        String wanted = classOf(transformed(claim.source()));
+        if (!claim.bound().isEmpty() || wanted.equals(classOf(claim.source().tree()))) {
+            return false;
+        }
+        JsonNode volume = claim.former().tree();
+        return classes.provisioner(wanted)
+                .filter(provisioner -> !wanted.equals(classOf(volume))
+                        || !List.of(
+                                        volume.at("/metadata/annotations")
+                                                .path("pv.kubernetes.io/provisioned-by")
+                                                .asText(),
+                                        volume.at("/spec/csi/driver").asText())
+                                .contains(provisioner))
+                .isPresent();
+    }
+
+    private static String classOf(JsonNode object) {
+        return object.at("/spec/storageClassName").asText("");
+    }
+
     /** Whether a volume is better than a new one with backed-up files. Nothing can replace one that was set up by hand. */
     private boolean isWorthBinding(FormerVolume former) {
         return switch (former.fate()) {
@@ -426,8 +457,13 @@ final class DataRules {
     }
 
     private Verdict newVolume(Claim claim) {
-        StorageClassFacts storageClass =
-                classes.of(claim.live().<JsonNode>map(KubeObject::tree).orElseGet(() -> transformed(claim.source())));
+        JsonNode pvc = claim.live().<JsonNode>map(KubeObject::tree).orElseGet(() -> transformed(claim.source()));
+        if (target.isLive()
+                && "".equals(pvc.at("/spec/storageClassName").textValue())
+                && !hasFreeVolumeWithoutClass()) {
+            return Verdict.cannot(true, Reason.of(RestoreMessage.DATA_WITHOUT_CLASS, classes.dynamic()));
+        }
+        StorageClassFacts storageClass = classes.of(pvc);
         if (!storageClass.refersToPvcName()) {
             return planned(true, PlannedData.Use.NEW_VOLUME, claim, survival(claim));
         }
@@ -449,6 +485,19 @@ final class DataRules {
                                 .forRealPvc()),
                         Optional.empty(),
                         survival(claim)));
+    }
+
+    private synchronized boolean hasFreeVolumeWithoutClass() {
+        if (hasFreeVolume == null) {
+            var found = new AtomicBoolean();
+            TargetInventory.readAll(target.source(), RestoredKinds.PV, volume -> {
+                JsonNode tree = volume.tree();
+                found.compareAndSet(
+                        false, classOf(tree).isEmpty() && !tree.path("spec").has("claimRef"));
+            });
+            hasFreeVolume = found.get();
+        }
+        return hasFreeVolume;
     }
 
     private static Verdict planned(

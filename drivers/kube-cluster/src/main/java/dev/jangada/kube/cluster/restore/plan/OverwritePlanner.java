@@ -25,9 +25,11 @@ import dev.jangada.kube.cluster.restore.apply.DriftDetector;
 import dev.jangada.kube.cluster.restore.consequence.Consequence;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
+import dev.jangada.kube.cluster.restore.data.Operators;
 import dev.jangada.kube.cluster.restore.data.SharedStorage;
 import dev.jangada.kube.cluster.restore.data.VolumeUsers;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
+import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
@@ -37,6 +39,7 @@ import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -107,6 +110,7 @@ public final class OverwritePlanner {
             unfinishedRestore(pvcs).ifPresent(obstacles::add);
         }
         if (!written.isEmpty()) {
+            notes.addAll(aboutOtherRestores(pvcs));
             notes.addAll(remarks);
             notes.addAll(backups.notes(written));
             backups.obstacle().ifPresent(obstacles::add);
@@ -121,6 +125,28 @@ public final class OverwritePlanner {
         } catch (IOException | UncheckedIOException e) {
             throw JournalFolder.cannotWrite(folder.path(), e);
         }
+    }
+
+    /** What unfinished restores have left: data that this one completes, and workloads that it cannot start. */
+    private List<Reason> aboutOtherRestores(List<KubeObject> pvcs) {
+        var notes = new LinkedHashSet<Reason>();
+        List<String> names = pvcs.stream().map(KubeObject::name).toList();
+        var usersOf = VolumeUsers.inNamespace(target.source(), pvcs.getFirst().namespace());
+        for (KubeObject pvc : pvcs) {
+            if (!DataMarks.incompleteSince(pvc).isEmpty()) {
+                notes.add(Reason.of(RestoreMessage.DATA_COMPLETED, pvc.key().path(), DataMarks.incompleteSince(pvc)));
+            }
+            VolumeUsers users = usersOf.apply(pvc.key());
+            users.awaitedPvcs()
+                    .filter(other -> !names.contains(other))
+                    .flatMap(other ->
+                            target.get(target.kind(RestoredKinds.PVC).orElseThrow(), pvc.namespace(), other).stream())
+                    .forEach(other -> notes.add(Reason.of(
+                            RestoreMessage.DATA_OTHER_AWAITED,
+                            pvc.key().path(),
+                            other.key().path())));
+        }
+        return List.copyOf(notes);
     }
 
     /** Incomplete data is not saved, so the previous data of a set would be spread over two restores. */
@@ -171,7 +197,9 @@ public final class OverwritePlanner {
             return Optional.of(entry(pvc.key(), pvc, new PlannedData(PlannedData.Use.OVERWRITE, saved, paths, true)));
         }
         if (DataMarks.incompleteSince(pvc).isEmpty()
-                && !VolumeUsers.of(target.source(), pvc.key()).stopped().isEmpty()) {
+                && !VolumeUsers.withAutoscalers(target.source(), pvc.key())
+                        .stopped()
+                        .isEmpty()) {
             return Optional.of(entry(pvc.key(), pvc, PlannedData.of(PlannedData.Use.OVERWRITE, Optional.empty())));
         }
         return Optional.of(cannot(pvc.key(), pvc, Reason.of(RestoreMessage.DATA_NOT_SAVED)))
@@ -196,7 +224,7 @@ public final class OverwritePlanner {
     }
 
     PlanEntry entry(ObjectKey from, KubeObject pvc, PlannedData data) {
-        VolumeUsers users = VolumeUsers.of(target.source(), pvc.key());
+        VolumeUsers users = VolumeUsers.withAutoscalers(target.source(), pvc.key());
         var consequences = new ArrayList<Consequence>();
         if (data.files().isEmpty()) {
             users.stopped()
@@ -214,7 +242,7 @@ public final class OverwritePlanner {
             if (obstacle.isPresent()) {
                 return cannot(from, pvc, obstacle.get());
             }
-            consequences.add(new Consequence(overwriting(data), pvc.key(), String.join(", ", data.paths())));
+            consequences.add(new Consequence(overwriting(data, pvc), pvc.key(), String.join(", ", data.paths())));
             users.toStop().forEach(workload -> consequences.addAll(ofStoppingForData(workload)));
             neighbours.ifPresent(found -> consequences.addAll(found.sharers()));
         }
@@ -224,11 +252,12 @@ public final class OverwritePlanner {
                 .build();
     }
 
-    private static ConsequenceType overwriting(PlannedData data) {
+    private static ConsequenceType overwriting(PlannedData data, KubeObject pvc) {
+        boolean saves = data.savesCurrent() && DataMarks.incompleteSince(pvc).isEmpty();
         if (data.paths().isEmpty()) {
-            return data.savesCurrent() ? ConsequenceType.DATA_OVERWRITTEN : ConsequenceType.DATA_OVERWRITTEN_UNSAVED;
+            return saves ? ConsequenceType.DATA_OVERWRITTEN : ConsequenceType.DATA_OVERWRITTEN_UNSAVED;
         }
-        return data.savesCurrent() ? ConsequenceType.PATHS_OVERWRITTEN : ConsequenceType.PATHS_OVERWRITTEN_UNSAVED;
+        return saves ? ConsequenceType.PATHS_OVERWRITTEN : ConsequenceType.PATHS_OVERWRITTEN_UNSAVED;
     }
 
     /** What happens to the users of a PVC that is created again. */
@@ -258,9 +287,17 @@ public final class OverwritePlanner {
                         target, OPTIONS, ConsequenceAnalyzer.Origin.SAME_CLUSTER, _ -> true)
                 .analyze(write, Optional.of(workload), stopped, Optional.empty())
                 .consequences();
-        return all.stream()
-                .filter(consequence -> NOTABLE.contains(consequence.type()))
-                .toList();
+        var notable = new ArrayList<>(all);
+        notable.removeIf(consequence -> !NOTABLE.contains(consequence.type()));
+        Operators.managerOf(target.source(), workload)
+                .ifPresent(manager -> notable.add(
+                        new Consequence(ConsequenceType.OPERATOR_RESTARTS, workload.key(), manager.toString())));
+        List<String> ephemeral = PodTemplates.ephemeralVolumes(stopped);
+        if (!ephemeral.isEmpty() && VolumeUsers.runsPods(workload)) {
+            notable.add(new Consequence(
+                    ConsequenceType.EPHEMERAL_DATA_DELETED, workload.key(), String.join(", ", ephemeral)));
+        }
+        return notable;
     }
 
     PlanEntry cannot(ObjectKey from, KubeObject pvc, Reason reason) {

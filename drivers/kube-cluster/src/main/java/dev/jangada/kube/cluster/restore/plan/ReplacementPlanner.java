@@ -287,7 +287,7 @@ public final class ReplacementPlanner {
     }
 
     private PlanEntry replacing(PlannedData.Use use, KubeObject pvc, String storageClass) {
-        VolumeUsers users = VolumeUsers.of(target.source(), pvc.key());
+        VolumeUsers users = VolumeUsers.withAutoscalers(target.source(), pvc.key());
         // A StatefulSet that starts would create that PVC empty.
         Optional<Reason> obstacle = users.obstacle()
                 .or(() -> users.awaitedPvcs()

@@ -63,7 +63,7 @@ final class ReplacementUndo {
             return Optional.of(
                     cannot.reason(Reason.of(RestoreMessage.DATA_NOT_SAVED)).build());
         }
-        VolumeUsers users = VolumeUsers.of(target.source(), key);
+        VolumeUsers users = VolumeUsers.withAutoscalers(target.source(), key);
         var consequences = new ArrayList<Consequence>();
         reserved.waitingFor(key)
                 .filter(waiting -> ReservedVolumes.filledBy(waiting).equals(restore))

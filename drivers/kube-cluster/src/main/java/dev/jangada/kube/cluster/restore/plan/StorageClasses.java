@@ -43,9 +43,7 @@ final class StorageClasses {
 
     /** The provisioner of a class of the target; empty if there is no such class, or its volumes are created by hand. */
     Optional<String> provisioner(String name) {
-        return Optional.ofNullable(live().get(name))
-                .map(found -> found.path("provisioner").asText())
-                .filter(found -> !found.equals("kubernetes.io/no-provisioner"));
+        return Optional.ofNullable(live().get(name)).flatMap(StorageClassFacts::provisioner);
     }
 
     /** The classes of the target that have a provisioner, as a list for a message. */
