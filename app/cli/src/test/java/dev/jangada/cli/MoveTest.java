@@ -240,6 +240,33 @@ final class MoveTest {
     }
 
     @Test
+    void theChartUpgradesAfterAMoveToAnotherClassAndBack() throws Exception {
+        Shop shop = install("class", 2);
+        String files = shop.uploads(CHECKSUM);
+        source.apply("class", """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: boards}
+                spec:
+                  containers: [{name: main, image: "%s", volumeMounts: [{name: storage, mountPath: /boards}]}]
+                  volumes: [{name: storage, emptyDir: {}}]
+                """.formatted(VolumeLab.SHELL_IMAGE));
+        source.awaitReady("class", "boards");
+        source.exec("class", "boards", "echo kept >/boards/db");
+        String move = "jangada move -n class --cluster old --yes";
+
+        long confirmed =
+                whileWriting(shop, () -> user.must(move + " --map storage-class:local-path=local-volume --switch"));
+
+        shop.install("class=local-volume,replicas=2");
+        assertThat(rows(shop)).isGreaterThanOrEqualTo(confirmed);
+        user.must(move + " --back");
+        shop.install("class=local-path,replicas=1");
+        assertThat(shop.uploads(CHECKSUM)).isEqualTo(files);
+        assertThat(source.exec("class", "boards", "cat /boards/db")).isEqualTo("kept\n");
+    }
+
+    @Test
     void whatWouldRunTwiceOrStayBehindIsRefused() throws Exception {
         Shop shop = install("refused", 1);
         String move = "jangada move -n refused --cluster old --yes";

@@ -16,8 +16,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -94,6 +96,81 @@ class MoveObjectsTest {
 
         must(move + " --back");
         assertThat(List.of(canWake(source, "queue"), canWake(target, "queue"))).containsExactly(true, false);
+    }
+
+    @Test
+    void kedaScalesOnlyOnTheRunningSide() throws IOException {
+        define("keda.sh", "ScaledObject");
+        kubectl(source, "create namespace keda");
+        kubectl(source, "create deployment worker --image worker --replicas 0 -n keda");
+        apply(
+                source,
+                "keda",
+                "{apiVersion: keda.sh/v1, kind: ScaledObject, metadata: {name: worker}, spec: {scaleTargetRef: {name: worker}}}");
+        Supplier<List<String>> paused = () -> Stream.of(source, target)
+                .map(cluster -> get(
+                        cluster,
+                        "keda",
+                        "scaledobject/worker",
+                        "{.metadata.annotations.autoscaling\\.keda\\.sh/paused}"))
+                .toList();
+        String move = "move -n keda --cluster old";
+
+        must(move + " --to new");
+        assertThat(paused.get()).containsExactly("", "true");
+        must(move + " --switch");
+        assertThat(paused.get()).containsExactly("true", "");
+        must(move + " --back");
+        assertThat(paused.get()).containsExactly("", "true");
+    }
+
+    @Test
+    void anOperatorWithoutOwnerReferencesIsRefused() throws IOException {
+        define("acid.zalan.do", "postgresql");
+        kubectl(source, "create namespace zalando");
+        apply(source, "zalando", """
+                {apiVersion: acid.zalan.do/v1, kind: postgresql, metadata: {name: db}}
+                ---
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: db, labels: {application: spilo, cluster-name: db}}
+                spec:
+                  selector: {matchLabels: {application: spilo}}
+                  template: {metadata: {labels: {application: spilo}}, spec: {containers: [{name: postgres, image: spilo}]}}
+                """);
+
+        assertThat(obstacles("move -n zalando --cluster old --to new")).containsExactly("move-operator");
+    }
+
+    @Test
+    void goingBackBeforeTheSwitchStopsACopyThatWasStarted() {
+        kubectl(source, "create namespace early");
+        kubectl(source, "create deployment worker --image worker -n early");
+        must("move -n early --cluster old --to new");
+        kubectl(target, "scale deployment/worker -n early --replicas 1");
+
+        must("move -n early --cluster old --back");
+
+        assertThat(List.of(source, target))
+                .map(cluster -> get(cluster, "early", "deployment/worker", "{.spec.replicas}"))
+                .containsExactly("1", "0");
+    }
+
+    private void define(String group, String kind) throws IOException {
+        String plural = kind.toLowerCase(Locale.ROOT) + "s";
+        for (ControlPlane cluster : List.of(source, target)) {
+            apply(cluster, "default", """
+                    apiVersion: apiextensions.k8s.io/v1
+                    kind: CustomResourceDefinition
+                    metadata: {name: %1$s.%2$s}
+                    spec:
+                      group: %2$s
+                      scope: Namespaced
+                      names: {kind: %3$s, plural: %1$s}
+                      versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+                    """.formatted(plural, group, kind));
+            cluster.awaitEstablished(plural + "." + group);
+        }
     }
 
     @Test

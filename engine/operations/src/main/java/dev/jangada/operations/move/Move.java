@@ -9,6 +9,7 @@ import dev.jangada.kube.cluster.restore.PlanHeader.ClusterIdentity;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.RestoreSummary;
 import dev.jangada.kube.cluster.restore.data.Application;
+import dev.jangada.kube.cluster.restore.data.VolumeUsers;
 import dev.jangada.kube.cluster.restore.readiness.ReadinessCheck;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.KubeObject;
@@ -302,6 +303,9 @@ public final class Move implements AutoCloseable {
             }
         }
         ReadinessResult result = listener.step(LocalizedMessage.of(MoveMessage.STEP_START, targetName()), () -> {
+            if (sides.isOneCluster()) {
+                new MovedTemplates(sides, journal()).forward();
+            }
             try (LiveSource source = sides.openSource();
                     LiveSource target = sides.openTarget()) {
                 Application stopped = sides.application(source);
@@ -434,6 +438,9 @@ public final class Move implements AutoCloseable {
                 }
             }
         }
+        if (!mustStopTarget && !sides.isOneCluster()) {
+            stopCopy(hasStoppedSource, listener);
+        }
         destination(timeouts, listener).revert();
         ReadinessResult result = new ReadinessResult.NothingToCheck();
         if (hasStoppedSource) {
@@ -445,6 +452,29 @@ public final class Move implements AutoCloseable {
         }
         enter(MovePhase.RETURNED);
         return result;
+    }
+
+    /** A controller in the target may have started the copy before any switch. Ending such a move needs no target that answers. */
+    private void stopCopy(boolean startsSource, MoveListener listener) {
+        var copier = new ObjectCopier(request(), sides.key(), steps().begun(Steps.Kind.OBJECTS));
+        boolean runs;
+        try (LiveSource target = sides.openTarget()) {
+            runs = sides.application(target).workloads().stream()
+                    .anyMatch(workload -> copier.owns(workload.key()) && VolumeUsers.isActive(workload));
+        } catch (Problem down) {
+            if (Interruption.caused(down)) {
+                throw down;
+            }
+            return;
+        }
+        if (runs) {
+            try (LiveSource source = sides.openSource();
+                    LiveSource target = sides.openTarget()) {
+                if (startsSource || sides.application(source).running().isPresent()) {
+                    stop(sides.application(target), targetName(), listener);
+                }
+            }
+        }
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.files.journal.JournalFolders;
 import dev.jangada.kube.cluster.restore.PlanHeader.ClusterIdentity;
 import dev.jangada.kube.model.Json;
+import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.movestate.MovePhase;
 import dev.jangada.problem.ExitCode;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a move has done. Each line is on the disk before the work that it announces. */
@@ -35,6 +37,8 @@ final class MoveJournal implements WrittenVolumes {
     private Optional<MoveRequest> request = Optional.empty();
     private List<String> omitted = List.of();
     private List<String> left = List.of();
+    private final Map<String, Map<String, String>> formerClasses = new HashMap<>();
+    private Optional<ObjectNode> replacing = Optional.empty();
     private MovePhase phase = MovePhase.COPYING;
     private boolean mayTargetRun;
 
@@ -70,6 +74,15 @@ final class MoveJournal implements WrittenVolumes {
                                     found.path("uid").asText())));
         } else if (line.has("left")) {
             left = line.path("left").valueStream().map(JsonNode::asText).toList();
+        } else if (line.has("replacing")) {
+            replacing = line.path("replacing") instanceof ObjectNode set ? Optional.of(set) : Optional.empty();
+            replacing.ifPresent(set -> formerClasses.putIfAbsent(
+                    KubeObject.of(set).key().path(),
+                    line.path("classes")
+                            .propertyStream()
+                            .filter(each -> each.getValue().isTextual())
+                            .collect(Collectors.toMap(
+                                    Map.Entry::getKey, each -> each.getValue().asText()))));
         } else if (line.has("volume")) {
             writes.put(
                     line.path("volume").asText(),
@@ -113,6 +126,36 @@ final class MoveJournal implements WrittenVolumes {
     /** What going back needs, as {@link ObjectKey#toString} names it. */
     List<String> leftInSource() {
         return left;
+    }
+
+    /** Records the only copy of a StatefulSet that is about to be deleted and created again, and the classes that its templates had. */
+    void beginReplacing(KubeObject before, ObjectNode after) {
+        ObjectNode line = Json.object().set("replacing", after);
+        before.tree()
+                .at("/spec/volumeClaimTemplates")
+                .forEach(template -> line.withObjectProperty("classes")
+                        .set(
+                                template.at("/metadata/name").asText(),
+                                template.path("spec").get("storageClassName")));
+        append(line);
+    }
+
+    void endReplacing() {
+        append(Json.object().putNull("replacing"));
+    }
+
+    boolean hasReplaced() {
+        return !formerClasses.isEmpty();
+    }
+
+    /** The StatefulSet that may be missing from the cluster. */
+    Optional<ObjectNode> replacing() {
+        return replacing;
+    }
+
+    /** The classes by the names of the claim templates, if the move has changed those of a StatefulSet. */
+    Optional<Map<String, String>> formerClasses(ObjectKey set) {
+        return Optional.ofNullable(formerClasses.get(set.path()));
     }
 
     void enter(MovePhase next, Instant now) {

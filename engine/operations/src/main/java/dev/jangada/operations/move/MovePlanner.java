@@ -7,9 +7,11 @@ import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.consequence.Consequence;
+import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.consequence.Handling;
 import dev.jangada.kube.cluster.restore.data.Application;
 import dev.jangada.kube.cluster.restore.data.DataMarks;
+import dev.jangada.kube.cluster.restore.data.Operators;
 import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
@@ -63,7 +65,7 @@ final class MovePlanner {
             RequiredNamespaces.check(request.options(), source, source);
             Application application = sides.application(source);
             List<KubeObject> workloads = application.workloads();
-            checkStopping(application, workloads);
+            checkStopping(source, application, workloads);
             List<MovePlan.Volume> volumes = volumes(source);
             if (!volumes.isEmpty()) {
                 TargetNodes.obstacle(sides.target(), target)
@@ -86,7 +88,7 @@ final class MovePlanner {
                         .filter(volume -> !volume.newClass().equals(volume.storageClass()))
                         .map(MovePlan.Volume::newClass)
                         .distinct()
-                        .forEach(name -> warnings.add(LocalizedMessage.of(MoveWarning.MOVE_TEMPLATES_STAY, name)));
+                        .forEach(name -> warnings.add(LocalizedMessage.of(MoveWarning.MOVE_CLASS_CHANGES, name)));
             }
             if (sides.isOneCluster()) {
                 checkUnbound(application);
@@ -96,7 +98,8 @@ final class MovePlanner {
                     .flatMap(workload -> analyzer.ofStopping(workload).stream())
                     .distinct()
                     .toList();
-            if (switches && !ofStopping.isEmpty()) {
+            if (switches
+                    && ofStopping.stream().anyMatch(each -> each.type() != ConsequenceType.EPHEMERAL_DATA_DELETED)) {
                 holdBack(LocalizedMessage.of(MoveWarning.MOVE_CANNOT_STAY_STOPPED, sides.sourceName()));
             }
             return new MovePlan(
@@ -112,7 +115,7 @@ final class MovePlanner {
     }
 
     /** An operator would start its Pods in the target as soon as it sees the custom resource, and again in the source. */
-    private void checkStopping(Application application, List<KubeObject> workloads) {
+    private void checkStopping(LiveSource source, Application application, List<KubeObject> workloads) {
         for (KubeObject object :
                 Stream.concat(workloads.stream(), application.pods().stream()).toList()) {
             Optional<ObjectKey> controller = PodTemplates.controller(object);
@@ -122,6 +125,10 @@ final class MovePlanner {
             }
             controller
                     .filter(owner -> !WorkloadSuspension.canStop(owner.groupKind()))
+                    // Within a cluster, the user can pause the operator.
+                    .or(() -> Optional.of(object)
+                            .filter(_ -> controller.isEmpty() && !sides.isOneCluster())
+                            .flatMap(workload -> Operators.managerOf(source, workload)))
                     .ifPresent(owner -> obstacles.add(LocalizedMessage.of(
                             MoveMessage.MOVE_OPERATOR, object.key().toString(), owner.toString())));
         }

@@ -49,7 +49,7 @@ public record MoveRequest(List<String> namespaces, Optional<String> target, Mapp
         boolean changesOnlyVolumes = modifiers.isEmpty()
                 && mappings.without(MappingType.STORAGE_CLASS, MappingType.NODE).equals(Mappings.NONE);
         if (target.isEmpty() && !(hasChanges() && changesOnlyVolumes)) {
-            throw new Problem(ExitCode.USAGE, MoveMessage.MOVE_WHERE_TO);
+            throw new Problem(ExitCode.USAGE, hasChanges() ? MoveMessage.MOVE_ONLY_VOLUMES : MoveMessage.MOVE_WHERE_TO);
         }
     }
 

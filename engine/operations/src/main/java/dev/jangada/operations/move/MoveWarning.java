@@ -16,6 +16,8 @@ public enum MoveWarning implements Warning {
     MOVE_OVERWRITES_WRITES(Outcome.PUT_RIGHT),
     MOVE_ADDRESS_FOLLOWS(Outcome.PUT_RIGHT),
     MOVE_FINISHES_FIRST(Outcome.PUT_RIGHT),
+    MOVE_CLASS_CHANGES(Outcome.PUT_RIGHT),
+
     /** Every volume that exists moves, and a later one gets the class that its manifest asks for. */
     MOVE_TEMPLATES_STAY(Outcome.NOTED);
 

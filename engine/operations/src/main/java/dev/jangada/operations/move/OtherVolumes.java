@@ -64,10 +64,11 @@ record OtherVolumes(Sides sides, StepRestores restores) implements Destination {
         });
     }
 
-    /** Gives the PVCs their old volumes again, and deletes the temporary ones. */
+    /** Gives the PVCs their old volumes again, deletes the temporary ones, and puts back the claim templates. */
     @Override
     public void revert() {
         Steps steps = restores.steps();
         steps.last(Steps.Kind.SWAP).or(() -> steps.last(Steps.Kind.VOLUMES)).ifPresent(restores::undo);
+        new MovedTemplates(sides, restores.journal()).back();
     }
 }

@@ -3,20 +3,24 @@ package dev.jangada.operations.move;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.cluster.restore.FingerprintKey;
+import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.cluster.restore.PlanHeader.ClusterIdentity;
 import dev.jangada.kube.cluster.restore.PlannedData;
+import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.data.Application;
 import dev.jangada.kube.cluster.restore.plan.VolumeMovePlanner;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.movestate.MovePhase;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.restore.WrittenVolumes;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,8 +76,26 @@ record Sides(MoveRequest request, Cluster source, Cluster target, Optional<MoveJ
         }
     }
 
+    /** Within a cluster, what uses none of the moved volumes keeps running. */
     Application application(LiveSource live) {
+        return isOneCluster() ? namespaces(live).using(movedPvcs(live)) : namespaces(live);
+    }
+
+    private Application namespaces(LiveSource live) {
         return new Application(live, request.namespaces());
+    }
+
+    /** After the swap has begun, the PVCs no longer show which of them move. Going back must not depend on the new class either. */
+    private Set<ObjectKey> movedPvcs(LiveSource live) {
+        Optional<Steps> steps = journal.map(found -> new Steps(found.folder()));
+        Optional<RestoreFolder> swap = steps.flatMap(found -> found.last(Steps.Kind.SWAP));
+        if (swap.isEmpty()
+                && journal.filter(found -> found.phase() == MovePhase.RETURNING).isEmpty()) {
+            return replacements(live).keySet();
+        }
+        var pvcs = new HashSet<ObjectKey>();
+        swap.ifPresent(restore -> Plan.open(restore.plan()).entries((entry, _) -> pvcs.add(entry.target())));
+        return pvcs;
     }
 
     /** @throws Problem if anything runs in the target */
@@ -115,7 +137,7 @@ record Sides(MoveRequest request, Cluster source, Cluster target, Optional<MoveJ
     /** The new places of the volumes that move within the cluster. */
     SortedMap<ObjectKey, PlannedData.Replacement> replacements(LiveSource live) {
         var planner = new VolumeMovePlanner(live, request.options(), key());
-        Application application = application(live);
+        Application application = namespaces(live);
         var found = new TreeMap<ObjectKey, PlannedData.Replacement>();
         application
                 .pvcs()
@@ -128,7 +150,7 @@ record Sides(MoveRequest request, Cluster source, Cluster target, Optional<MoveJ
 
     /** The PVCs of the source whose data has to move. */
     List<KubeObject> pvcs(LiveSource live) {
-        List<KubeObject> all = application(live).pvcs();
+        List<KubeObject> all = namespaces(live).pvcs();
         if (!isOneCluster()) {
             return all;
         }
@@ -138,7 +160,7 @@ record Sides(MoveRequest request, Cluster source, Cluster target, Optional<MoveJ
 
     /** For each PVC of the target whose volume the move has filled, the ID of the volume backup that it got last. */
     Map<ObjectKey, String> writtenBackups(LiveSource live, WrittenVolumes written) {
-        Application application = application(live);
+        Application application = namespaces(live);
         var backups = new HashMap<ObjectKey, String>();
         application
                 .pvcs()
