@@ -141,14 +141,16 @@ public final class PodTemplates {
                 .valueStream()
                 .filter(owner -> owner.path("controller").asBoolean())
                 .findFirst()
-                .map(owner -> {
-                    String apiVersion = owner.path("apiVersion").asText();
-                    var kind = new GroupKind(
-                            apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/'))),
-                            owner.path("kind").asText());
-                    return new ObjectKey(
-                            kind, object.namespace(), owner.path("name").asText());
-                });
+                .map(owner -> new ObjectKey(
+                        kindOf(owner), object.namespace(), owner.path("name").asText()));
+    }
+
+    /** The kind that an owner reference names. */
+    public static GroupKind kindOf(JsonNode owner) {
+        String apiVersion = owner.path("apiVersion").asText();
+        return new GroupKind(
+                apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/'))),
+                owner.path("kind").asText());
     }
 
     /** Whether a Pod's containers have ended for good. */

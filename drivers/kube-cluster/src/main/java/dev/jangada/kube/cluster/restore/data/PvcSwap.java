@@ -9,6 +9,7 @@ import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
 import dev.jangada.kube.cluster.restore.volumes.VolumeBodies;
+import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import java.util.Optional;
@@ -131,6 +132,7 @@ final class PvcSwap {
     private void create(String volume, Backoff.Pauses pauses) {
         ObjectNode pvc = manifest();
         pvc.withObjectProperty("spec").put("volumeName", volume);
+        pvc.withArray("/metadata/ownerReferences").removeIf(owner -> !followOwner((ObjectNode) owner));
         try {
             var _ = objects.create(pvc);
         } catch (DataFailure failure) {
@@ -139,6 +141,21 @@ final class PvcSwap {
                 throw failure;
             }
         }
+    }
+
+    /**
+     * Gives a reference the uid that its owner has now, and returns whether there is one. The plan can be older than the owner, and the
+     * garbage collector would delete a PVC with the former uid.
+     */
+    private boolean followOwner(ObjectNode reference) {
+        Optional<KubeObject> owner = objects.target()
+                .kind(PodTemplates.kindOf(reference))
+                .flatMap(kind -> objects.find(new ObjectKey(
+                        kind.groupKind(),
+                        kind.namespaced() ? key.namespace() : "",
+                        reference.path("name").asText())));
+        owner.ifPresent(live -> reference.put("uid", live.uid()));
+        return owner.isPresent();
     }
 
     private static String phase(JsonNode object) {
