@@ -92,6 +92,20 @@ final class NewVolumeTest extends VolumeDataTarget {
                 .allMatch(field -> live(pvc).at(field).equals(pvc.at(field)));
     }
 
+    @Test
+    void aVolumeThatIsCreatedByHandNeedOnlyFitTheRequest() {
+        ObjectNode pvc = claim("manual", "data", "kubernetes");
+        pvc.withObject("/status/capacity").put("storage", "500G");
+        post(
+                Made.yaml(
+                        "{apiVersion: v1, kind: PersistentVolume, metadata: {name: smaller}, spec: {storageClassName: kubernetes, accessModes: [ReadWriteOnce], capacity: {storage: 2Gi}, nfs: {server: nas, path: /smaller}}}"));
+        FakeSource source = backup("manual", "kubernetes", "data").add(pvc);
+
+        assertThat(apply(plan(source, "manual"), source).failures()).isEmpty();
+
+        assertThat(volumeOf("manual", "data")).isEqualTo("smaller");
+    }
+
     private RestoreReport restore(FakeSource source, String namespace, String mapping) {
         Restores restores = restoring.restores();
         RestoreOptions options = in(namespace);

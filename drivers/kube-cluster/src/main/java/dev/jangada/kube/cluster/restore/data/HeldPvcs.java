@@ -136,7 +136,11 @@ final class HeldPvcs {
     /** Creates a PVC that asks for a volume of the {@link VolumeSize}, if quota and LimitRange allow that, and returns its uid. */
     String createForProvisioner(ObjectNode pvc, Claim claim) {
         ObjectNode larger = pvc.deepCopy();
-        return objects.create(VolumeSize.enlarge(larger, claim) && objects.mayCreate(larger) ? larger : pvc);
+        // A volume that is created by hand has the size that the administrator has chosen.
+        boolean isLarger = VolumeSize.enlarge(larger, claim)
+                && objects.provisions(pvc.at("/spec/storageClassName").asText(""))
+                && objects.mayCreate(larger);
+        return objects.create(isLarger ? larger : pvc);
     }
 
     ObjectNode temporaryManifest(Claim claim) {
