@@ -153,6 +153,7 @@ public enum RestoreMessage implements Message, Coded {
     DATA_HELPER_WAITS("data-helper-waits"),
     DATA_HELPER_LOST("data-helper-lost"),
     DATA_TAKEN_OVER("data-taken-over"),
+    DATA_LEASE_LOST("data-lease-lost"),
     DATA_OBJECT_STAYS("data-object-stays"),
     DATA_PVC_TAKEN("data-pvc-taken"),
     DATA_VOLUME_NOT_EMPTY("data-volume-not-empty"),

@@ -59,15 +59,19 @@ final class TwoWorkstationsTest extends VolumeDataTarget {
     @Test
     void aSilentRestoreIsTakenOverAndLeavesTheApplicationAlone() {
         application("silent");
+        bind("silent", "other");
         var colleague = new Colleague();
         var isSilent = new AtomicBoolean();
         var hasTakenOver = new CompletableFuture<Boolean>();
         files.whileWriting = () -> {
+            if (!FakeVolumes.HALF.equals(files.contents.get(volumeOf("silent", "other")))) {
+                return;
+            }
             isSilent.set(true);
             var _ = hasTakenOver.join();
             FULL_DISK.run();
         };
-        Plan first = planOverwrite("silent");
+        Plan first = planOverwrite("silent", List.of("data-db-0", "other"), List.of());
 
         RestoreReport report;
         try (FaultProxy proxy = FaultProxy.before(cluster);
@@ -91,9 +95,8 @@ final class TwoWorkstationsTest extends VolumeDataTarget {
             report = restore.await();
         }
 
-        assertThat(reasons(report)).containsExactly(RestoreMessage.DATA_TAKEN_OVER);
-        assertThat(DataResult.of(report).waiting()).isZero();
-        assertThat(report.isWorthResuming()).isFalse();
+        assertThat(reasons(report)).containsExactly(RestoreMessage.DATA_TAKEN_OVER, RestoreMessage.DATA_LEASE_LOST);
+        assertThat(DataResult.of(report).waiting()).isOne();
         assertThat(api.get(setPath("silent")).at("/spec/replicas").asInt()).isOne();
     }
 

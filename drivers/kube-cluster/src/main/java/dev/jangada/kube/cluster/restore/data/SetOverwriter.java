@@ -64,8 +64,7 @@ public final class SetOverwriter {
         untilFailure(volumes, VolumeOverwriter::markComplete);
         if (isTakenOver()) {
             // Whatever else has failed, the workloads and helper Pods are no longer those of this restore.
-            Optional<Reason> why = Optional.of(Reason.of(RestoreMessage.DATA_TAKEN_OVER));
-            return volumes.stream().map(volume -> volume.result(why)).toList();
+            return volumes.stream().map(VolumeOverwriter::resultWithoutLease).toList();
         }
         boolean mayStart = true;
         for (VolumeOverwriter volume : volumes) {

@@ -14,6 +14,7 @@ import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.kube.cluster.restore.RestoreListener;
 import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.cluster.restore.RestoreProgress;
+import dev.jangada.kube.cluster.restore.RestoredKinds;
 import dev.jangada.kube.cluster.restore.Restores;
 import dev.jangada.kube.cluster.restore.target.Requests;
 import dev.jangada.kube.cluster.restore.target.RestoreTarget;
@@ -91,6 +92,12 @@ public final class VolumeLeases implements AutoCloseable {
             RestoreListener listener) {
         var leases = new VolumeLeases(folder, key.id(), new TargetObjects(target, requests));
         SortedMap<String, Set<String>> wanted = wanted(plan, folder);
+        // An undo can release the reserved volumes of a namespace that is gone.
+        wanted.keySet()
+                .removeIf(namespace -> target.kind(RestoredKinds.NAMESPACE)
+                        .flatMap(kind -> target.get(kind, "", namespace))
+                        .filter(found -> !HeldPvcs.isTerminating(found))
+                        .isEmpty());
         if (wanted.isEmpty()) {
             return leases;
         }

@@ -91,6 +91,14 @@ final class VolumeOverwriter {
                 .orElseGet(() -> EntryResult.done(number, Outcome.CHANGED, pvc(), List.of()));
     }
 
+    /** The restore that has taken over the Lease may have wanted only the other PVCs. */
+    EntryResult resultWithoutLease() {
+        String writer = objects.find(key).map(DataMarks::incompleteSince).orElse("");
+        boolean isLeftOver = writer.isEmpty() ? !readUsers().stopped().isEmpty() : writer.equals(run.id);
+        return result(
+                Optional.of(Reason.of(isLeftOver ? RestoreMessage.DATA_LEASE_LOST : RestoreMessage.DATA_TAKEN_OVER)));
+    }
+
     KubeObject pvc() {
         return objects.find(key)
                 .filter(live -> entry.live()
