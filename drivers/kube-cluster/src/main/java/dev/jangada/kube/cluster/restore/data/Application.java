@@ -219,11 +219,14 @@ public final class Application {
         return running();
     }
 
-    /** Starts those of some workloads that are stopped, and the autoscalers. Services get their addresses back. */
+    /** Starts those of some workloads that are stopped, and the autoscalers, unless they wait for a restore. Services get their addresses back. */
     public void start(Collection<ObjectKey> workloads) {
         list(RestoredKinds.SERVICE).forEach(service -> update(service.key(), FixedAddresses::claim));
         write(() -> Stream.concat(workloads.stream(), allAutoscalers().map(KubeObject::key))
-                .forEach(workload -> stopper.start(workload, _ -> true)));
+                .forEach(workload -> stopper.start(
+                        workload,
+                        tree -> DataMarks.annotation(tree, DataMarks.STOPPED_FOR)
+                                .isEmpty())));
     }
 
     /** Gives these CronJobs and autoscalers what those of a stopped application in another cluster remember in their status. */
