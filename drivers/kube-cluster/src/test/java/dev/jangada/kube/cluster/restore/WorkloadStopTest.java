@@ -12,6 +12,7 @@ import dev.jangada.kube.cluster.restore.consequence.Handling;
 import dev.jangada.kube.cluster.restore.data.Application;
 import dev.jangada.kube.cluster.restore.data.ClaimTemplates;
 import dev.jangada.kube.cluster.restore.plan.OverwritePlanner;
+import dev.jangada.kube.cluster.restore.plan.VolumeMovePlanner;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
@@ -270,8 +271,7 @@ final class WorkloadStopTest extends VolumeDataTarget {
     void helmUpgradesWithTheClassOfReplacedClaimTemplates() throws IOException {
         install("class");
         List<JsonNode> before = uids("class");
-        ObjectNode changed = ClaimTemplates.withClasses(KubeObject.of(api.get(setPath("class"))), (_, _) -> "disk")
-                .orElseThrow();
+        ObjectNode changed = withClass("class", "disk");
         var templates = new ClaimTemplates(live);
 
         assertThat(templates.isAdmitted(changed)).isTrue();
@@ -284,6 +284,76 @@ final class WorkloadStopTest extends VolumeDataTarget {
         assertThat(list("class", "persistentvolumeclaims"))
                 .map(pvc -> pvc.at("/spec/storageClassName").asText())
                 .containsExactly("fast", "disk");
+    }
+
+    @Test
+    void aPvcReturnsToItsOldVolumeAfterItsOwnerWasCreatedAgain() throws IOException {
+        install("owner");
+        String old = volumeOf("owner", "data-db-0");
+        String path = "/api/v1/namespaces/owner/persistentvolumeclaims/data-db-0";
+        until(() -> owners(api.get(path).path("metadata")).contains("StatefulSet"), "the StatefulSet owns its PVC");
+        var application = new Application(live, List.of("owner"));
+        application.stop();
+        assertThat(application.awaitStopped()).isEmpty();
+        Plan move = new VolumeMovePlanner(
+                        live, in("owner"), restoring.restores().key())
+                .plan(
+                        restoring.restores().create(),
+                        "backup:test",
+                        PlannedData.Use.MOVE,
+                        List.of(new PlannedData.Replacement(api.get(path), "disk")),
+                        files);
+        assertThat(apply(move, live).failures()).isEmpty();
+        new ClaimTemplates(live).replace(withClass("owner", "disk"));
+
+        assertThat(undo(move).failures()).isEmpty();
+
+        assertThat(volumeOf("owner", "data-db-0")).isEqualTo(old);
+        assertThat(api.get(path).at("/metadata/ownerReferences/0/uid"))
+                .isEqualTo(api.get(setPath("owner")).at("/metadata/uid"));
+        assertThat(disk.lost()).isEmpty();
+    }
+
+    @Test
+    void claimTemplatesStayIfTheStatefulSetMayNotBeDeleted() throws IOException {
+        install("protected");
+        var _ = cluster.kubectl(
+                        "create",
+                        "role",
+                        "creator",
+                        "--namespace=protected",
+                        "--verb=create",
+                        "--resource=statefulsets")
+                .orFail();
+        var _ = cluster.kubectl(
+                        "create", "rolebinding", "creator", "--namespace=protected", "--role=creator", "--user=ana")
+                .orFail();
+        until(
+                () -> cluster.kubectl("auth", "can-i", "create", "statefulsets", "--namespace=protected", "--as=ana")
+                                .exit()
+                        == 0,
+                "the role counts");
+
+        try (LiveSource limited = Restoring.open(cluster.kubeconfig("ana"))) {
+            assertThat(new ClaimTemplates(limited).isAdmitted(withClass("protected", "disk")))
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void anApplicationDoesNotStartWhatWaitsForARestore() {
+        application("waits");
+        files.whileWriting = FULL_DISK;
+        assertThat(reasons(apply(planOverwrite("waits"), live))).containsExactly(RestoreMessage.DATA_FAILED);
+
+        new Application(live, List.of("waits")).start(List.of(setKey("waits")));
+
+        assertThat(api.get(setPath("waits")).at("/spec/replicas").asInt()).isZero();
+    }
+
+    private ObjectNode withClass(String namespace, String storageClass) {
+        return ClaimTemplates.withClasses(KubeObject.of(api.get(setPath(namespace))), (_, _) -> storageClass)
+                .orElseThrow();
     }
 
     private List<JsonNode> uids(String namespace) {

@@ -42,9 +42,10 @@ public final class ClaimTemplates {
         return Optional.of(changed).filter(tree -> !tree.equals(workload.tree()));
     }
 
-    /** Whether the cluster would accept a StatefulSet. A policy can be younger than the one that it has. */
+    /** Whether the cluster would allow {@link #replace}. A policy can forbid the deletion, or be younger than the StatefulSet. */
     public boolean isAdmitted(ObjectNode set) {
-        return DataFailure.asProblem(() -> objects.mayCreate(manifest(set)));
+        return DataFailure.asProblem(() -> objects.mayCreate(manifest(set))
+                && objects.mayDelete(KubeObject.of(set).key()));
     }
 
     /**

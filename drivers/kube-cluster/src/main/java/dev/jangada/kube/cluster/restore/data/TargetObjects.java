@@ -143,8 +143,19 @@ final class TargetObjects {
     boolean mayCreate(ObjectNode object) {
         ObjectKey key = KubeObject.of(object).key();
         String path = ResourcePath.collection(kind(key), key.namespace()) + Requests.QUERY + "&dryRun=All";
+        return isAdmitted(ApiRequest.of("POST", path, ApiClient.JSON, Json.bytes(object)));
+    }
+
+    /** Whether the account may delete an object, and admission would accept that. */
+    boolean mayDelete(ObjectKey key) {
+        ObjectNode options = Json.object().put("apiVersion", "v1").put("kind", "DeleteOptions");
+        options.putArray("dryRun").add("All");
+        return isAdmitted(ApiRequest.of("DELETE", path(key), ApiClient.JSON, Json.bytes(options)));
+    }
+
+    private boolean isAdmitted(ApiRequest dryRun) {
         try {
-            var _ = requests.sendIdempotent(ApiRequest.of("POST", path, ApiClient.JSON, Json.bytes(object)));
+            var _ = requests.sendIdempotent(dryRun);
             return true;
         } catch (ApiStatusException failure) {
             return failure.status() == Refusal.CONFLICT;
