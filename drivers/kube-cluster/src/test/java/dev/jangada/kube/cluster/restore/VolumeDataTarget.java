@@ -20,6 +20,7 @@ import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.fault.Fault;
 import dev.jangada.lab.fault.FaultProxy;
+import dev.jangada.lab.fault.Request;
 import dev.jangada.lab.source.FakeSource;
 import dev.jangada.lab.volume.FakeProvisioner;
 import dev.jangada.problem.ExitCode;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,6 +92,11 @@ abstract class VolumeDataTarget extends RestoreTarget {
     }
 
     boolean applyUntil(Plan plan, ObjectSource source, int writes, Duration wait) {
+        return applyUntil(plan, source, writes, wait, Request::isWrite);
+    }
+
+    /** @param counts which requests are counted */
+    boolean applyUntil(Plan plan, ObjectSource source, int writes, Duration wait, Predicate<Request> counts) {
         var count = new AtomicInteger();
         try (FaultProxy proxy = FaultProxy.before(cluster);
                 LiveSource target = LiveCluster.open(
@@ -99,7 +106,7 @@ abstract class VolumeDataTarget extends RestoreTarget {
                 if (count.get() >= writes) {
                     return Fault.breakBefore();
                 }
-                return request.isWrite() && count.incrementAndGet() == writes ? Fault.loseAnswer() : Fault.NONE;
+                return counts.test(request) && count.incrementAndGet() == writes ? Fault.loseAnswer() : Fault.NONE;
             });
             Throwable thrown = catchThrowable(() -> apply(plan, source, target, wait));
             assertThat(thrown == null || (thrown instanceof Problem && count.get() >= writes))

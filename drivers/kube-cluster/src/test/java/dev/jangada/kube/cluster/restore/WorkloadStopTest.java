@@ -156,9 +156,13 @@ final class WorkloadStopTest extends VolumeDataTarget {
     void aKillBeforeTheManagersAreBackLeavesNoConflict() throws IOException {
         install("cut");
         Plan plan = planOverwrite("cut");
-        for (int writes = 1; api.get(setPath("cut")).at("/spec/replicas").asInt() > 0; writes++) {
-            assertThat(applyUntil(plan, live, writes)).isTrue();
-        }
+        assertThat(applyUntil(
+                        plan,
+                        live,
+                        1,
+                        TIMEOUT,
+                        request -> request.isWrite() && request.path().equals(setPath("cut"))))
+                .isTrue();
         assertThat(managersOfSpec("cut").findValuesAsText("manager")).contains("jangada-stop");
 
         assertThat(apply(plan, live).failures()).isEmpty();
