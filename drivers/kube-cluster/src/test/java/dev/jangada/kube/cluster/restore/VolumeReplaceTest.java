@@ -444,6 +444,7 @@ final class VolumeReplaceTest extends VolumeDataTarget {
 
     /** Between the kill and the resume, a controller creates the PVC again if it is missing. */
     @Test
+    @Tag("nightly")
     @Timeout(1800)
     void aReplacementSurvivesAKillAfterEachWrite() {
         assertThat(steps(step -> {
