@@ -38,6 +38,7 @@
     <module>drivers/kube-cluster</module>
     <module>drivers/repository</module>
     <module>drivers/file-tree</module>
+    <module>engine/restore</module>
     <module>engine/backup</module>
     <module>engine/volumes</module>
     <module>engine/recovery</module>
@@ -182,6 +183,11 @@
       <dependency>
         <groupId>dev.jangada</groupId>
         <artifactId>kube-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>restore</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -29,8 +29,6 @@ import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.hosts.procedure.ProcedureRunner;
 import dev.jangada.hosts.restore.HostRestore;
 import dev.jangada.hosts.ssh.SshConnector;
-import dev.jangada.kube.cluster.restore.Restores;
-import dev.jangada.kube.cluster.restore.apply.Applier;
 import dev.jangada.kubespray.playbook.PlaybookRunner;
 import dev.jangada.kubespray.run.ClusterRuns;
 import dev.jangada.kubespray.run.RunPlanner;
@@ -45,6 +43,8 @@ import dev.jangada.recovery.planner.RecoveryPlanner;
 import dev.jangada.recovery.step.Recovery;
 import dev.jangada.repair.procedure.RepairProcedure;
 import dev.jangada.repository.Repository;
+import dev.jangada.restore.Restores;
+import dev.jangada.restore.apply.Applier;
 import dev.jangada.volumes.maintenance.VolumeForgetter;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
@@ -89,6 +89,7 @@ class ArrowsTest {
             "dev.jangada.kube.cluster",
             "dev.jangada.repository",
             "dev.jangada.filetree",
+            "dev.jangada.restore",
             "dev.jangada.backup",
             "dev.jangada.volumes",
             "dev.jangada.recovery",
@@ -207,10 +208,10 @@ class ArrowsTest {
 
     @Test
     void packagesOfARestoreHaveNoCycle() {
-        slices().matching("dev.jangada.kube.cluster.(restore..)")
+        slices().matching("dev.jangada.(restore..)")
                 .should()
                 .beFreeOfCycles()
-                .check(CLASSES.that(resideInAPackage("dev.jangada.kube.cluster.restore..")));
+                .check(CLASSES.that(resideInAPackage("dev.jangada.restore..")));
     }
 
     /** What commands share lies below them, so that a package with commands can be added and taken away again. */
@@ -361,8 +362,9 @@ class ArrowsTest {
         "org.apache.commons.compress..,dev.jangada.kube.velero..|dev.jangada.etcd.storage",
         "com.google.re2j..,dev.jangada.kube.model.transform..",
         "software.amazon..,dev.jangada.repository.backend.s3..",
+        // A restore decides itself which writes it repeats.
         // A drill quotes the raw responses of its own API server, without the retries that a real cluster needs.
-        "dev.jangada.kube.cluster.client..,dev.jangada.kube.cluster..|dev.jangada.drill..",
+        "dev.jangada.kube.cluster.client..,dev.jangada.kube.cluster..|dev.jangada.restore..|dev.jangada.drill..",
         "picocli..,dev.jangada.cli..",
     })
     void aLibraryIsUsedOnlyIn(String library, String modules) {

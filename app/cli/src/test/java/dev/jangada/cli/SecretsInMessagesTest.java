@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.format.BackupManifestJson;
 import dev.jangada.kube.cluster.KubeconfigContext;
-import dev.jangada.kube.cluster.restore.Plan;
 import dev.jangada.kube.dump.DumpSource;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.transform.ResourceModifiers;
 import dev.jangada.kube.storage.encryption.EncryptionConfiguration;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.Plan;
 import dev.jangada.settings.ParsedSettings;
 import dev.jangada.settings.SettingsFile;
 import java.io.IOException;

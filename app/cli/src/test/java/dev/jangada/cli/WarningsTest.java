@@ -2,10 +2,10 @@ package dev.jangada.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.lab.SourceTree;
 import dev.jangada.problem.Warning;
 import dev.jangada.problem.Warning.Outcome;
+import dev.jangada.restore.RestoreMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

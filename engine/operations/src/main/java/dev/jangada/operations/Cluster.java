@@ -1,7 +1,6 @@
 package dev.jangada.operations;
 
 import dev.jangada.backup.etcd.WorkFolder;
-import dev.jangada.kube.cluster.restore.Restores;
 import dev.jangada.kubespray.run.ClusterRuns;
 import dev.jangada.operations.access.BackupFinder;
 import dev.jangada.operations.access.ClusterAccess;
@@ -20,6 +19,7 @@ import dev.jangada.operations.source.CommandHints;
 import dev.jangada.operations.source.MomentFinder;
 import dev.jangada.operations.source.SourceOpener;
 import dev.jangada.operations.wal.MemberWal;
+import dev.jangada.restore.Restores;
 import dev.jangada.settings.CopySettings;
 import dev.jangada.settings.RetentionSettings;
 import dev.jangada.settings.Settings;

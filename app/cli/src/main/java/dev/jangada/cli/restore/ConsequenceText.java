@@ -2,14 +2,14 @@ package dev.jangada.cli.restore;
 
 import dev.jangada.cli.terminal.Colour;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.kube.cluster.restore.ConsequenceSummary;
-import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
-import dev.jangada.kube.cluster.restore.readiness.Readiness;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.restore.ApplyMessage;
 import dev.jangada.operations.restore.ReadinessResult;
 import dev.jangada.operations.restore.RestoreHeadings;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.ConsequenceSummary;
+import dev.jangada.restore.consequence.ConsequenceType;
+import dev.jangada.restore.readiness.Readiness;
 import java.util.ArrayList;
 import java.util.List;
 

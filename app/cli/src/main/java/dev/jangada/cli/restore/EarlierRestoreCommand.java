@@ -2,7 +2,7 @@ package dev.jangada.cli.restore;
 
 import dev.jangada.cli.common.DryRunOption;
 import dev.jangada.cli.common.Jangada;
-import dev.jangada.kube.cluster.restore.RestoreFolder;
+import dev.jangada.restore.RestoreFolder;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;

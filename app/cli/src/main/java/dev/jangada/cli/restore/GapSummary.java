@@ -37,7 +37,7 @@ final class GapSummary {
     /**
      * The lines for gaps that a plan has stored, which are English; of many only the names.
      *
-     * @param stored as in {@link dev.jangada.kube.cluster.restore.PlanHeader#incomplete}
+     * @param stored as in {@link dev.jangada.restore.PlanHeader#incomplete}
      * @param all whether every reason is shown
      */
     static List<String> lines(List<String> stored, boolean all) {

@@ -2,12 +2,12 @@ package dev.jangada.cli.restore;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.move.Move;
 import dev.jangada.operations.move.MovePlan;
 import dev.jangada.operations.restore.ReadinessResult;
+import dev.jangada.restore.RestoreReport;
 import dev.jangada.volumes.restore.LaterWrites;
 import java.util.List;
 import java.util.Locale;

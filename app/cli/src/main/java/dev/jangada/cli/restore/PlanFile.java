@@ -1,12 +1,12 @@
 package dev.jangada.cli.restore;
 
 import dev.jangada.files.AtomicFile;
-import dev.jangada.kube.cluster.restore.Plan;
-import dev.jangada.kube.cluster.restore.RestoreFolder;
-import dev.jangada.kube.cluster.restore.Restores;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.Plan;
+import dev.jangada.restore.RestoreFolder;
+import dev.jangada.restore.Restores;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

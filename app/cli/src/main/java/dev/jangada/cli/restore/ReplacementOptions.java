@@ -1,11 +1,11 @@
 package dev.jangada.cli.restore;
 
 import dev.jangada.cli.common.ListItemConverter;
-import dev.jangada.kube.cluster.restore.plan.ReplacementPlanner;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.plan.ReplacementPlanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,11 +3,11 @@ package dev.jangada.cli.restore;
 import dev.jangada.cli.common.ByteProgress;
 import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.kube.cluster.restore.Outcome;
-import dev.jangada.kube.cluster.restore.Reason;
-import dev.jangada.kube.cluster.restore.RestoreListener;
 import dev.jangada.kube.model.order.Wave;
 import dev.jangada.operations.restore.RestoreHeadings;
+import dev.jangada.restore.Outcome;
+import dev.jangada.restore.Reason;
+import dev.jangada.restore.RestoreListener;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -1,9 +1,9 @@
 package dev.jangada.cli.restore;
 
 import dev.jangada.cli.common.Jangada;
-import dev.jangada.kube.cluster.restore.RestoreFolder;
 import dev.jangada.operations.restore.ApplyMessage;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.restore.RestoreFolder;
 import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Command;

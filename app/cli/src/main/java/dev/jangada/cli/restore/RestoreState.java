@@ -1,8 +1,8 @@
 package dev.jangada.cli.restore;
 
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.kube.cluster.restore.RestoreReport;
-import dev.jangada.kube.cluster.restore.RestoreSummary;
+import dev.jangada.restore.RestoreReport;
+import dev.jangada.restore.RestoreSummary;
 import java.util.Optional;
 
 /** The state of a restore, as {@code restore list} shows it. */

@@ -2,9 +2,9 @@ package dev.jangada.cli.restore;
 
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Jangada;
-import dev.jangada.kube.cluster.restore.RestoreFolder;
-import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.restore.RestoreFolder;
+import dev.jangada.restore.RestoreReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import picocli.CommandLine.Command;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.cli.terminal.Input;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.kube.cluster.restore.Action;
-import dev.jangada.kube.cluster.restore.Reason;
-import dev.jangada.kube.cluster.restore.RestoreMessage;
-import dev.jangada.kube.cluster.restore.RestoreReport.Failure;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.restore.Action;
+import dev.jangada.restore.Reason;
+import dev.jangada.restore.RestoreMessage;
+import dev.jangada.restore.RestoreReport.Failure;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.jangada.server.data;
 
-import dev.jangada.kube.cluster.restore.source.HelmRevision;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.GroupKind;
@@ -8,6 +7,7 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
+import dev.jangada.restore.source.HelmRevision;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,5 @@
 package dev.jangada.server.jobs;
 
-import dev.jangada.kube.cluster.restore.ExistingPolicy;
-import dev.jangada.kube.cluster.restore.PlanHeader;
-import dev.jangada.kube.cluster.restore.RestoreFlag;
-import dev.jangada.kube.cluster.restore.RestoreOptions;
-import dev.jangada.kube.cluster.restore.VolumePolicy;
-import dev.jangada.kube.cluster.restore.source.ReleaseScope;
 import dev.jangada.kube.model.FieldSelector;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.LabelSelector;
@@ -15,6 +9,12 @@ import dev.jangada.kube.model.sanitize.Sanitizer;
 import dev.jangada.kube.model.transform.Mappings;
 import dev.jangada.operations.restore.RestoreArguments;
 import dev.jangada.operations.source.SourceName.StoredBackup;
+import dev.jangada.restore.ExistingPolicy;
+import dev.jangada.restore.PlanHeader;
+import dev.jangada.restore.RestoreFlag;
+import dev.jangada.restore.RestoreOptions;
+import dev.jangada.restore.VolumePolicy;
+import dev.jangada.restore.source.ReleaseScope;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

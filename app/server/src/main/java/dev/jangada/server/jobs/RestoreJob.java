@@ -1,10 +1,10 @@
 package dev.jangada.server.jobs;
 
-import dev.jangada.kube.cluster.restore.Outcome;
-import dev.jangada.kube.cluster.restore.Reason;
-import dev.jangada.kube.cluster.restore.RestoreListener;
 import dev.jangada.kube.model.order.Wave;
 import dev.jangada.operations.source.ReadProgress;
+import dev.jangada.restore.Outcome;
+import dev.jangada.restore.Reason;
+import dev.jangada.restore.RestoreListener;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;

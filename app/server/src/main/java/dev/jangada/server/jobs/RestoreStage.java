@@ -1,8 +1,8 @@
 package dev.jangada.server.jobs;
 
-import dev.jangada.kube.cluster.restore.Reason;
 import dev.jangada.kube.model.order.Wave;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.Reason;
 import java.time.Instant;
 import java.util.Optional;
 

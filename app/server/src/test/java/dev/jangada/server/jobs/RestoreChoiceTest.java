@@ -2,9 +2,9 @@ package dev.jangada.server.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.kube.cluster.restore.RestoreFlag;
-import dev.jangada.kube.cluster.restore.VolumePolicy;
 import dev.jangada.lab.source.FakeSource;
+import dev.jangada.restore.RestoreFlag;
+import dev.jangada.restore.VolumePolicy;
 import dev.jangada.server.jobs.RestoreChoice.Extent;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.format.Backup;
 import dev.jangada.files.PrivateFiles;
-import dev.jangada.kube.cluster.restore.Action;
-import dev.jangada.kube.cluster.restore.RestoreFolder;
-import dev.jangada.kube.cluster.restore.Restores;
 import dev.jangada.repository.Repository;
+import dev.jangada.restore.Action;
+import dev.jangada.restore.RestoreFolder;
+import dev.jangada.restore.Restores;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.ListedBackup;
 import dev.jangada.server.data.ObjectSearch;

@@ -5,7 +5,6 @@ import dev.jangada.concurrent.Workers;
 import dev.jangada.kube.cluster.client.ApiClient;
 import dev.jangada.kube.cluster.client.ApiStatusException;
 import dev.jangada.kube.cluster.client.RetryMode;
-import dev.jangada.kube.cluster.restore.source.CustomResourceDefinitions;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.KubeObject;

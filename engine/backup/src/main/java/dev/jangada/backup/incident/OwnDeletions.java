@@ -1,7 +1,7 @@
 package dev.jangada.backup.incident;
 
 import dev.jangada.etcd.storage.mvcc.Change;
-import dev.jangada.kube.cluster.restore.apply.DeletionNotices;
+import dev.jangada.restore.apply.DeletionNotices;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

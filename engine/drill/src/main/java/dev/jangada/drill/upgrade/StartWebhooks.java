@@ -1,10 +1,10 @@
 package dev.jangada.drill.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.jangada.kube.cluster.restore.plan.AdmissionWebhook;
 import dev.jangada.kube.model.NamespacedName;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.problem.Severity;
+import dev.jangada.restore.plan.AdmissionWebhook;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.jangada.operations.browse;
 
-import dev.jangada.kube.cluster.restore.Coded;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.restore.Coded;
 
 /** Why a backup does not restore everything that it should. */
 public enum Flaw implements Coded {

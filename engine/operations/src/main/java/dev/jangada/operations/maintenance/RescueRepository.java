@@ -2,7 +2,6 @@ package dev.jangada.operations.maintenance;
 
 import dev.jangada.backup.changes.Point;
 import dev.jangada.backup.format.Backup;
-import dev.jangada.kube.cluster.restore.Coded;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.operations.access.RescueMarker;
@@ -20,6 +19,7 @@ import dev.jangada.repository.copy.CopiedSnapshot;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.versions.BucketHistory;
 import dev.jangada.repository.versions.VersionsMessage;
+import dev.jangada.restore.Coded;
 import dev.jangada.volumes.maintenance.MaintenanceMessage;
 import java.time.Instant;
 import java.util.ArrayList;

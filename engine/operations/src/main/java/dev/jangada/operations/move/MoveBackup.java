@@ -1,10 +1,6 @@
 package dev.jangada.operations.move;
 
 import dev.jangada.backup.format.Backup;
-import dev.jangada.kube.cluster.restore.PlanEntry;
-import dev.jangada.kube.cluster.restore.Reason;
-import dev.jangada.kube.cluster.restore.StoredData;
-import dev.jangada.kube.cluster.restore.VolumeBackups;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.CreateBackup;
@@ -14,6 +10,10 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
+import dev.jangada.restore.PlanEntry;
+import dev.jangada.restore.Reason;
+import dev.jangada.restore.StoredData;
+import dev.jangada.restore.VolumeBackups;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeName;

@@ -1,9 +1,9 @@
 package dev.jangada.operations.move;
 
-import dev.jangada.kube.cluster.restore.RestoreListener;
-import dev.jangada.kube.cluster.restore.RestoreReport;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.restore.RestoreListener;
+import dev.jangada.restore.RestoreReport;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,9 +1,9 @@
 package dev.jangada.operations.move;
 
-import dev.jangada.kube.cluster.restore.Plan;
-import dev.jangada.kube.cluster.restore.consequence.Consequence;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.restore.Plan;
+import dev.jangada.restore.consequence.Consequence;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

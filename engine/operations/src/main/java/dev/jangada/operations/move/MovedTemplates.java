@@ -1,9 +1,9 @@
 package dev.jangada.operations.move;
 
 import dev.jangada.kube.cluster.LiveSource;
-import dev.jangada.kube.cluster.restore.data.ClaimTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.transform.MappingType;
+import dev.jangada.restore.data.ClaimTemplates;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;

@@ -1,14 +1,14 @@
 package dev.jangada.operations.move;
 
 import dev.jangada.kube.cluster.LiveSource;
-import dev.jangada.kube.cluster.restore.Action;
-import dev.jangada.kube.cluster.restore.PlannedData;
-import dev.jangada.kube.cluster.restore.RestoreFolder;
-import dev.jangada.kube.cluster.restore.plan.VolumeMovePlanner;
 import dev.jangada.operations.restore.PlannedRestore;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.Action;
+import dev.jangada.restore.PlannedData;
+import dev.jangada.restore.RestoreFolder;
+import dev.jangada.restore.plan.VolumeMovePlanner;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package dev.jangada.operations.recover;
 
 import dev.jangada.hosts.procedure.HostConnections;
-import dev.jangada.kube.cluster.restore.data.VolumeUsers;
 import dev.jangada.kube.model.Coverage;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectSource;
@@ -13,6 +12,7 @@ import dev.jangada.operations.source.ChosenMoment;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.data.VolumeUsers;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.mount.VolumePath;

@@ -1,12 +1,12 @@
 package dev.jangada.operations.restore;
 
 import dev.jangada.kube.cluster.LiveSource;
-import dev.jangada.kube.cluster.restore.Plan;
-import dev.jangada.kube.cluster.restore.PlannedData;
-import dev.jangada.kube.cluster.restore.RestoreFlag;
-import dev.jangada.kube.cluster.restore.StoredData;
 import dev.jangada.operations.Cluster;
 import dev.jangada.repository.Repository;
+import dev.jangada.restore.Plan;
+import dev.jangada.restore.PlannedData;
+import dev.jangada.restore.RestoreFlag;
+import dev.jangada.restore.StoredData;
 import dev.jangada.settings.VolumeSettings;
 import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.restore.NodeVolumes;

@@ -1,13 +1,13 @@
 package dev.jangada.operations.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.jangada.kube.cluster.restore.PlanEntry;
-import dev.jangada.kube.cluster.restore.PlannedData;
-import dev.jangada.kube.cluster.restore.data.VolumeUsers;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.restore.PlanEntry;
+import dev.jangada.restore.PlannedData;
+import dev.jangada.restore.data.VolumeUsers;
 import dev.jangada.volumes.database.DatabaseServer;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.util.List;

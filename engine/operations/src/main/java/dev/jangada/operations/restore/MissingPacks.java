@@ -1,14 +1,14 @@
 package dev.jangada.operations.restore;
 
 import dev.jangada.filetree.StoredTree;
-import dev.jangada.kube.cluster.restore.Plan;
-import dev.jangada.kube.cluster.restore.PlanEntry;
-import dev.jangada.kube.cluster.restore.PlannedData;
 import dev.jangada.operations.source.SourceWarning;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.StoredPacks;
+import dev.jangada.restore.Plan;
+import dev.jangada.restore.PlanEntry;
+import dev.jangada.restore.PlannedData;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeStore;

@@ -1,10 +1,5 @@
 package dev.jangada.operations.restore;
 
-import dev.jangada.kube.cluster.restore.Action;
-import dev.jangada.kube.cluster.restore.Plan;
-import dev.jangada.kube.cluster.restore.RestoredKinds;
-import dev.jangada.kube.cluster.restore.consequence.Consequence;
-import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.model.Coverage;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KindCatalog;
@@ -17,6 +12,11 @@ import dev.jangada.kube.model.ReadResult;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.source.EncryptedSecrets;
+import dev.jangada.restore.Action;
+import dev.jangada.restore.Plan;
+import dev.jangada.restore.RestoredKinds;
+import dev.jangada.restore.consequence.Consequence;
+import dev.jangada.restore.consequence.ConsequenceType;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

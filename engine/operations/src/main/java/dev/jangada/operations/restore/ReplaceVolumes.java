@@ -1,12 +1,12 @@
 package dev.jangada.operations.restore;
 
 import dev.jangada.kube.cluster.LiveSource;
-import dev.jangada.kube.cluster.restore.Plan;
-import dev.jangada.kube.cluster.restore.plan.ReplacementPlanner;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.restore.Plan;
+import dev.jangada.restore.plan.ReplacementPlanner;
 import java.util.Optional;
 
 /** Plans new volumes with backed-up data for a cluster that has lost its storage, or that is rebuilt from Git. */

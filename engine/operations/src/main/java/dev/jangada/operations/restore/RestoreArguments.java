@@ -1,10 +1,10 @@
 package dev.jangada.operations.restore;
 
-import dev.jangada.kube.cluster.restore.ExistingPolicy;
-import dev.jangada.kube.cluster.restore.RestoreFlag;
-import dev.jangada.kube.cluster.restore.RestoreOptions;
-import dev.jangada.kube.cluster.restore.VolumePolicy;
 import dev.jangada.operations.source.SelectionArguments;
+import dev.jangada.restore.ExistingPolicy;
+import dev.jangada.restore.RestoreFlag;
+import dev.jangada.restore.RestoreOptions;
+import dev.jangada.restore.VolumePolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

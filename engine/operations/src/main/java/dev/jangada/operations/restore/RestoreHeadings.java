@@ -1,8 +1,8 @@
 package dev.jangada.operations.restore;
 
-import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.model.order.Wave;
 import dev.jangada.problem.Message;
+import dev.jangada.restore.consequence.ConsequenceType;
 
 /** The headings in the plan and the progress of a restore. */
 public final class RestoreHeadings {

@@ -2,14 +2,14 @@ package dev.jangada.operations.restore;
 
 import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.evidence.SourceUse.Operation;
-import dev.jangada.kube.cluster.restore.Outcome;
-import dev.jangada.kube.cluster.restore.RestoreFolder;
-import dev.jangada.kube.cluster.restore.RestoreSummary;
-import dev.jangada.kube.cluster.restore.Restores;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.inuse.SourcesInUse;
 import dev.jangada.operations.source.ChosenMoment;
 import dev.jangada.operations.source.ClusterStateSource.Origin;
+import dev.jangada.restore.Outcome;
+import dev.jangada.restore.RestoreFolder;
+import dev.jangada.restore.RestoreSummary;
+import dev.jangada.restore.Restores;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package dev.jangada.operations.restore;
 
-import dev.jangada.kube.cluster.restore.RestoreFlag;
-import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
@@ -14,6 +12,8 @@ import dev.jangada.kube.model.transform.ResourceModifiers;
 import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.kube.model.transform.WorkloadSuspension;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.RestoreFlag;
+import dev.jangada.restore.RestoreOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

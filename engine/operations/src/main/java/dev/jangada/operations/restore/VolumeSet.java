@@ -1,10 +1,10 @@
 package dev.jangada.operations.restore;
 
-import dev.jangada.kube.cluster.restore.data.PvcSets;
-import dev.jangada.kube.cluster.restore.source.HelmRevision;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.data.PvcSets;
+import dev.jangada.restore.source.HelmRevision;
 import dev.jangada.volumes.exec.WorkloadName;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
 import java.util.List;

@@ -1,8 +1,6 @@
 package dev.jangada.operations.source;
 
 import dev.jangada.kube.cluster.LiveSource;
-import dev.jangada.kube.cluster.restore.RestoreFolder;
-import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.dump.DefaultNamespace;
 import dev.jangada.kube.dump.DumpSource;
 import dev.jangada.kube.model.Glob;
@@ -14,6 +12,8 @@ import dev.jangada.operations.access.ClusterAccess;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.RepositoryOpener;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.RestoreFolder;
+import dev.jangada.restore.RestoreOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.backup.retention.RetentionPolicy;
-import dev.jangada.kube.cluster.restore.StoredData;
 import dev.jangada.operations.catalog.StoredNights;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.check.CheckProgress;
 import dev.jangada.repository.check.PackSelection;
 import dev.jangada.repository.copy.CopiedSnapshot;
 import dev.jangada.repository.documents.DamageLog;
+import dev.jangada.restore.StoredData;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.io.IOException;

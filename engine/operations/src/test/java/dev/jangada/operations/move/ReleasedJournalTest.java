@@ -3,11 +3,11 @@ package dev.jangada.operations.move;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.files.journal.JournalFolders;
-import dev.jangada.kube.cluster.restore.RestoreFolder;
-import dev.jangada.kube.cluster.restore.RestoreSummary;
 import dev.jangada.kube.model.transform.MappingType;
 import dev.jangada.lab.Parts;
 import dev.jangada.operations.movestate.MovePhase;
+import dev.jangada.restore.RestoreFolder;
+import dev.jangada.restore.RestoreSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

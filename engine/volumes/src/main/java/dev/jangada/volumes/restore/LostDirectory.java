@@ -1,7 +1,7 @@
 package dev.jangada.volumes.restore;
 
-import dev.jangada.kube.cluster.restore.StoredData;
-import dev.jangada.kube.cluster.restore.VolumeAccess;
+import dev.jangada.restore.StoredData;
+import dev.jangada.restore.VolumeAccess;
 import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.mount.VolumePath;

@@ -1,7 +1,7 @@
 package dev.jangada.volumes.store;
 
-import dev.jangada.kube.cluster.restore.Coded;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.restore.Coded;
 
 /** Whether the data in a volume backup is from one point in time. */
 public enum Consistency implements Coded {

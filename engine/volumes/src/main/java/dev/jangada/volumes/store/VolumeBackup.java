@@ -3,11 +3,11 @@ package dev.jangada.volumes.store;
 import static dev.jangada.volumes.store.Tags.tag;
 
 import dev.jangada.backup.format.NumberTag;
-import dev.jangada.kube.cluster.restore.Coded;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.record.SnapshotLosses;
+import dev.jangada.restore.Coded;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.jangada.volumes.store;
 
-import dev.jangada.kube.cluster.restore.Coded;
+import dev.jangada.restore.Coded;
 
 /** How the data of a volume was read. */
 public enum VolumeMethod implements Coded {

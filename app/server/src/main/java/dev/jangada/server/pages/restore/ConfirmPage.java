@@ -5,11 +5,11 @@ import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.html.Attribute.*;
 import static dev.jangada.server.html.Html.*;
 
-import dev.jangada.kube.cluster.restore.Action;
-import dev.jangada.kube.cluster.restore.ConsequenceSummary;
-import dev.jangada.kube.cluster.restore.Plan;
-import dev.jangada.kube.cluster.restore.PlanHeader;
 import dev.jangada.operations.restore.ApplyMessage;
+import dev.jangada.restore.Action;
+import dev.jangada.restore.ConsequenceSummary;
+import dev.jangada.restore.Plan;
+import dev.jangada.restore.PlanHeader;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.MissingRight;

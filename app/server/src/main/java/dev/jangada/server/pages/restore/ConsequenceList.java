@@ -3,13 +3,13 @@ package dev.jangada.server.pages.restore;
 import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.html.Html.*;
 
-import dev.jangada.kube.cluster.restore.ConsequenceSummary;
-import dev.jangada.kube.cluster.restore.PlanHeader;
-import dev.jangada.kube.cluster.restore.RestoreFlag;
-import dev.jangada.kube.cluster.restore.consequence.ConsequenceType;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.restore.ApplyMessage;
 import dev.jangada.operations.restore.RestoreHeadings;
+import dev.jangada.restore.ConsequenceSummary;
+import dev.jangada.restore.PlanHeader;
+import dev.jangada.restore.RestoreFlag;
+import dev.jangada.restore.consequence.ConsequenceType;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Note;
 import dev.jangada.server.frame.Sentences;

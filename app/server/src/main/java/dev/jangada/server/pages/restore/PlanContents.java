@@ -1,9 +1,9 @@
 package dev.jangada.server.pages.restore;
 
-import dev.jangada.kube.cluster.restore.Action;
-import dev.jangada.kube.cluster.restore.ConsequenceSummary;
-import dev.jangada.kube.cluster.restore.Plan;
-import dev.jangada.kube.cluster.restore.PlanEntry;
+import dev.jangada.restore.Action;
+import dev.jangada.restore.ConsequenceSummary;
+import dev.jangada.restore.Plan;
+import dev.jangada.restore.PlanEntry;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

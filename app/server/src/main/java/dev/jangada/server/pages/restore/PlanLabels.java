@@ -2,14 +2,14 @@ package dev.jangada.server.pages.restore;
 
 import static dev.jangada.server.html.Html.*;
 
-import dev.jangada.kube.cluster.restore.Action;
-import dev.jangada.kube.cluster.restore.PlanHeader;
-import dev.jangada.kube.cluster.restore.Reason;
-import dev.jangada.kube.cluster.restore.RestoreFlag;
-import dev.jangada.kube.cluster.restore.RestoreMessage;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.source.SourceName.StoredBackup;
+import dev.jangada.restore.Action;
+import dev.jangada.restore.PlanHeader;
+import dev.jangada.restore.Reason;
+import dev.jangada.restore.RestoreFlag;
+import dev.jangada.restore.RestoreMessage;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.PageParts;

@@ -5,9 +5,9 @@ import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.html.Attribute.*;
 import static dev.jangada.server.html.Html.*;
 
-import dev.jangada.kube.cluster.restore.PlanHeader;
-import dev.jangada.kube.cluster.restore.RestoreFlag;
-import dev.jangada.kube.cluster.restore.RestoreSteps;
+import dev.jangada.restore.PlanHeader;
+import dev.jangada.restore.RestoreFlag;
+import dev.jangada.restore.RestoreSteps;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;

@@ -3,10 +3,10 @@ package dev.jangada.server.pages.restore;
 import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.html.Html.*;
 
-import dev.jangada.kube.cluster.restore.ConsequenceSummary;
-import dev.jangada.kube.cluster.restore.Plan;
-import dev.jangada.kube.cluster.restore.RestoreFolder;
-import dev.jangada.kube.cluster.restore.RestoreReport;
+import dev.jangada.restore.ConsequenceSummary;
+import dev.jangada.restore.Plan;
+import dev.jangada.restore.RestoreFolder;
+import dev.jangada.restore.RestoreReport;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.FormAnswer;
 import dev.jangada.server.frame.FormHandler;

@@ -3,10 +3,10 @@ package dev.jangada.server.pages.restore;
 import static dev.jangada.server.frame.Tables.*;
 import static dev.jangada.server.html.Html.*;
 
-import dev.jangada.kube.cluster.restore.Action;
-import dev.jangada.kube.cluster.restore.RestoreSteps;
-import dev.jangada.kube.cluster.restore.RestoreSteps.Step;
 import dev.jangada.operations.restore.RestoreHeadings;
+import dev.jangada.restore.Action;
+import dev.jangada.restore.RestoreSteps;
+import dev.jangada.restore.RestoreSteps.Step;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.html.Html;

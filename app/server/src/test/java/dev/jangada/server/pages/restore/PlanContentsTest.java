@@ -2,7 +2,7 @@ package dev.jangada.server.pages.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.kube.cluster.restore.Action;
+import dev.jangada.restore.Action;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

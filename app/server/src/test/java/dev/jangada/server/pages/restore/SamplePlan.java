@@ -1,15 +1,15 @@
 package dev.jangada.server.pages.restore;
 
-import dev.jangada.kube.cluster.restore.Action;
-import dev.jangada.kube.cluster.restore.Plan;
-import dev.jangada.kube.cluster.restore.PlanEntry;
-import dev.jangada.kube.cluster.restore.PlanHeader;
-import dev.jangada.kube.cluster.restore.PlanWriter;
-import dev.jangada.kube.cluster.restore.PlannedChange;
-import dev.jangada.kube.cluster.restore.RestoreOptions;
 import dev.jangada.kube.model.BuiltinKinds;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ResourceKind;
+import dev.jangada.restore.Action;
+import dev.jangada.restore.Plan;
+import dev.jangada.restore.PlanEntry;
+import dev.jangada.restore.PlanHeader;
+import dev.jangada.restore.PlanWriter;
+import dev.jangada.restore.PlannedChange;
+import dev.jangada.restore.RestoreOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

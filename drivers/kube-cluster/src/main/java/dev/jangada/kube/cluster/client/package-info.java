@@ -3,7 +3,7 @@
  * {@link dev.jangada.kube.cluster.client.Kubeconfig}, which selects the context, and
  * {@link dev.jangada.kube.cluster.client.ApiClient}, which sends the requests.
  *
- * <p>Only for {@code kube-cluster}. Types of the HTTP library (Apache HttpClient) are not used outside this package.
+ * <p>Only for {@code kube-cluster}, restores and drills. Types of the HTTP library (Apache HttpClient) are not used outside this package.
  */
 @NullMarked
 package dev.jangada.kube.cluster.client;

@@ -1,9 +1,0 @@
-/**
- * Finds the consequences of planned writes: what controllers, admission plugins, operators and GitOps tools do next. Begin with {@link
- * dev.jangada.kube.cluster.restore.analysis.ConsequenceAnalyzer}. The rules are listed by controller in {@code
- * docs/design/consequences.md}. Only reads the target, and must not use {@code plan} or {@code apply}.
- */
-@NullMarked
-package dev.jangada.kube.cluster.restore.analysis;
-
-import org.jspecify.annotations.NullMarked;

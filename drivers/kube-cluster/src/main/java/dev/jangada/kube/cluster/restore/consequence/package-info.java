@@ -1,8 +1,0 @@
-/**
- * What the cluster does after a planned write, as plans store it and users read it. The rules that find these consequences are in
- * {@code restore.analysis}. Must not use other packages of {@code restore}.
- */
-@NullMarked
-package dev.jangada.kube.cluster.restore.consequence;
-
-import org.jspecify.annotations.NullMarked;

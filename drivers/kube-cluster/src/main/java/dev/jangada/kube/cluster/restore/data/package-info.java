@@ -1,9 +1,0 @@
-/**
- * Restores the data of PVCs so that no Pod starts on a part of it: {@link dev.jangada.kube.cluster.restore.data.VolumeFiller} for new
- * volumes, {@link dev.jangada.kube.cluster.restore.data.SetOverwriter} for existing ones. {@code docs/design/volume-restore.md}
- * explains both. Files are read and written only through {@link dev.jangada.kube.cluster.restore.VolumeAccess}.
- */
-@NullMarked
-package dev.jangada.kube.cluster.restore.data;
-
-import org.jspecify.annotations.NullMarked;

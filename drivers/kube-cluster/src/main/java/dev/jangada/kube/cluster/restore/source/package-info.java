@@ -1,5 +1,0 @@
-/** The source of a restore: which of its objects are restored, as what, and in which order. */
-@NullMarked
-package dev.jangada.kube.cluster.restore.source;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Rules that keep the data of volumes and snapshots: when a PersistentVolume is bound to its PersistentVolumeClaim, and which reclaim policy
- * it has until then. {@code docs/design/restore.md} explains them.
- */
-@NullMarked
-package dev.jangada.kube.cluster.restore.volumes;
-
-import org.jspecify.annotations.NullMarked;

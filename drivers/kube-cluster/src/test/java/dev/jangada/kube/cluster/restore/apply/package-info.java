@@ -1,4 +1,0 @@
-@NullMarked
-package dev.jangada.kube.cluster.restore.apply;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,84 @@
+package dev.jangada.restore;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.kube.model.Json;
+import dev.jangada.kube.model.ObjectKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/**
+ * What a restore has done with volume data.
+ *
+ * @param volumes how many volumes are completely written
+ * @param bytes the size of their backups, without those of which only some paths were restored
+ * @param waiting how many PVCs keep their Pods from starting, because their data is not complete
+ * @param kept the PVCs whose volumes were to be filled only if empty, and had files
+ */
+public record DataResult(int volumes, long bytes, int waiting, List<String> kept) {
+
+    public DataResult {
+        kept = List.copyOf(kept);
+    }
+
+    /**
+     * Reads the result from plan and journal.
+     *
+     * @throws dev.jangada.problem.Problem if one of them cannot be read
+     */
+    public static DataResult of(RestoreReport report) {
+        if (!report.plan().header().options().has(RestoreFlag.VOLUME_DATA)
+                || report.began().isEmpty()) {
+            return new DataResult(0, 0, 0, List.of());
+        }
+        RestoreProgress progress = RestoreProgress.of(report.folder().journal());
+        var written = new ArrayList<PlannedData>();
+        var kept = new ArrayList<String>();
+        var waiting = new AtomicInteger();
+        Set<ObjectKey> takenOver = report.failures().stream()
+                .filter(RestoreReport.Failure::isTakenOver)
+                .map(RestoreReport.Failure::object)
+                .collect(Collectors.toSet());
+        report.plan()
+                .entries((entry, number) -> entry.data()
+                        .filter(_ -> entry.writesData() && !takenOver.contains(entry.target()))
+                        .ifPresent(data -> {
+                            if (progress.dataStep(number, DataStep.KEPT).isPresent()) {
+                                kept.add(entry.target().path());
+                            } else if (progress.dataStep(number, DataStep.WRITTEN)
+                                    .isPresent()) {
+                                written.add(data);
+                            } else if (data.replacement().isPresent()) {
+                                waiting.addAndGet(
+                                        progress.isDone(number) || data.use() == PlannedData.Use.RESERVE ? 0 : 1);
+                            } else if (data.use() != PlannedData.Use.OVERWRITE
+                                    ? report.failures().stream()
+                                            .noneMatch(failure -> failure.object()
+                                                            .equals(entry.target())
+                                                    && failure.reason().message() == RestoreMessage.DATA_PVC_TAKEN)
+                                    : progress.dataStep(number, DataStep.WRITING)
+                                            .isPresent()) {
+                                waiting.incrementAndGet();
+                            }
+                        }));
+        return new DataResult(
+                written.size(),
+                written.stream()
+                        .filter(data -> data.paths().isEmpty())
+                        .flatMap(data -> data.files().stream())
+                        .mapToLong(StoredData::bytes)
+                        .sum(),
+                waiting.get(),
+                kept);
+    }
+
+    /** The result as JSON output has it. */
+    public ObjectNode toJson() {
+        ObjectNode json =
+                Json.object().put("volumes", volumes).put("bytes", bytes).put("waiting", waiting);
+        kept.forEach(json.putArray("kept")::add);
+        return json;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.jangada.restore.apply;
+
+import org.jspecify.annotations.NullMarked;

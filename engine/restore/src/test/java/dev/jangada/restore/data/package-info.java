@@ -1,0 +1,4 @@
+@NullMarked
+package dev.jangada.restore.data;
+
+import org.jspecify.annotations.NullMarked;

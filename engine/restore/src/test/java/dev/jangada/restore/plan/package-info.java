@@ -1,0 +1,4 @@
+@NullMarked
+package dev.jangada.restore.plan;
+
+import org.jspecify.annotations.NullMarked;
