@@ -18,7 +18,7 @@ import dev.jangada.operations.access.UserSetup;
 import dev.jangada.operations.source.CommandHints;
 import dev.jangada.operations.source.MomentFinder;
 import dev.jangada.operations.source.SourceOpener;
-import dev.jangada.operations.wal.MemberWal;
+import dev.jangada.operations.source.wal.MemberWal;
 import dev.jangada.restore.Restores;
 import dev.jangada.settings.CopySettings;
 import dev.jangada.settings.RetentionSettings;

@@ -5,7 +5,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.ShellHints;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.browse.BrowseRepository;
+import dev.jangada.operations.repository.contents.BrowseRepository;
 import dev.jangada.operations.source.SourceOpener;
 import dev.jangada.repository.Repository;
 import java.util.stream.Stream;

@@ -5,7 +5,7 @@ import dev.jangada.backup.format.Pin;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.operations.forget.PinBackup;
+import dev.jangada.operations.retention.PinBackup;
 import dev.jangada.problem.Durations;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;

@@ -9,7 +9,7 @@ import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
-import dev.jangada.operations.maintenance.PruneRepository;
+import dev.jangada.operations.repository.PruneRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.prune.PruneOptions;

@@ -8,7 +8,7 @@ import dev.jangada.cli.common.CommandMessage;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.etcd.client.Endpoint;
-import dev.jangada.operations.record.RecordChanges;
+import dev.jangada.operations.continuous.RecordChanges;
 import dev.jangada.problem.Problem;
 import java.time.Clock;
 import java.util.concurrent.Callable;

@@ -3,7 +3,7 @@ package dev.jangada.cli.backup;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.Jangada;
-import dev.jangada.operations.forget.PinBackup;
+import dev.jangada.operations.retention.PinBackup;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import java.util.concurrent.Callable;

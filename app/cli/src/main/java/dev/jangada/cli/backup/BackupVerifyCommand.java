@@ -15,7 +15,7 @@ import dev.jangada.cli.volumes.data.VolumeDataJson;
 import dev.jangada.cli.volumes.data.VolumeDataMessage;
 import dev.jangada.operations.backup.BackupOperationMessage;
 import dev.jangada.operations.backup.VerifyBackup;
-import dev.jangada.operations.maintenance.CopyRecord;
+import dev.jangada.operations.repository.CopyRecord;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.check.CheckProgress;

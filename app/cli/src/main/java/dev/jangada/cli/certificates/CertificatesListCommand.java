@@ -9,7 +9,7 @@ import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.kube.model.Json;
-import dev.jangada.operations.certificates.Certificates;
+import dev.jangada.operations.recover.certificates.Certificates;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repair.certificates.CertificateUse;
 import dev.jangada.repair.certificates.ClusterCertificates;

@@ -2,8 +2,8 @@ package dev.jangada.cli.cluster;
 
 import dev.jangada.cli.access.HostKeyOption;
 import dev.jangada.cli.common.Jangada;
-import dev.jangada.operations.change.ChangeChecks;
-import dev.jangada.operations.change.ClusterInventory;
+import dev.jangada.operations.install.ChangeChecks;
+import dev.jangada.operations.install.ClusterInventory;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;

@@ -11,7 +11,7 @@ import dev.jangada.kube.model.Json;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.download.Download;
 import dev.jangada.kubespray.download.DownloadMessage;
-import dev.jangada.operations.change.ClusterInventory;
+import dev.jangada.operations.install.ClusterInventory;
 import dev.jangada.problem.ExitCode;
 import java.io.IOException;
 import java.util.List;

@@ -14,7 +14,7 @@ import dev.jangada.kubespray.playbook.Passwords;
 import dev.jangada.kubespray.release.KubesprayReleases;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.HostOverrides;
-import dev.jangada.operations.change.ClusterInventory;
+import dev.jangada.operations.install.ClusterInventory;
 import dev.jangada.settings.table.Setting;
 import java.nio.file.Path;
 import java.util.EnumMap;

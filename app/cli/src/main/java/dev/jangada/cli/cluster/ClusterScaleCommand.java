@@ -2,8 +2,8 @@ package dev.jangada.cli.cluster;
 
 import dev.jangada.cli.common.Confirmation;
 import dev.jangada.cli.common.Jangada;
-import dev.jangada.operations.change.ChangeCluster;
-import dev.jangada.operations.change.ChangeRequest;
+import dev.jangada.operations.install.ChangeCluster;
+import dev.jangada.operations.install.ChangeRequest;
 import dev.jangada.problem.ExitCode;
 import java.util.List;
 import java.util.Optional;

@@ -17,7 +17,7 @@ import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.cluster.VariableValues;
 import dev.jangada.kubespray.picture.NetworkPage;
 import dev.jangada.kubespray.picture.TopologyPicture;
-import dev.jangada.operations.change.ClusterInventory;
+import dev.jangada.operations.install.ClusterInventory;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.Problem;

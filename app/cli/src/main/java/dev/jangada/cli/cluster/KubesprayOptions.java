@@ -5,7 +5,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.kubespray.playbook.Passwords;
 import dev.jangada.kubespray.playbook.Passwords.Kind;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.change.ClusterInventory;
+import dev.jangada.operations.install.ClusterInventory;
 import dev.jangada.problem.LocalizedMessage;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import dev.jangada.cli.terminal.TerminalSignal;
 import dev.jangada.cli.terminal.TerminalWidth;
 import dev.jangada.kubespray.playbook.PlaybookEvent;
 import dev.jangada.kubespray.run.RunReport;
-import dev.jangada.operations.change.ChangeListener;
+import dev.jangada.operations.install.ChangeListener;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Locale;

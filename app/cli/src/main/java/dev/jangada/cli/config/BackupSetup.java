@@ -6,7 +6,7 @@ import dev.jangada.cli.repository.NewRepository;
 import dev.jangada.cli.terminal.KeyValueList;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.access.RepositoryOpener;
-import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.operations.repository.catalog.RepositoryCatalog;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;

@@ -13,7 +13,7 @@ import dev.jangada.etcd.storage.mvcc.DatabaseStatus;
 import dev.jangada.etcd.storage.mvcc.MemberRecord;
 import dev.jangada.etcd.storage.wal.Replay;
 import dev.jangada.kube.model.Json;
-import dev.jangada.operations.etcd.EtcdContents;
+import dev.jangada.operations.source.etcd.EtcdContents;
 import dev.jangada.problem.LocalizedMessage;
 import java.io.IOException;
 import java.util.Locale;

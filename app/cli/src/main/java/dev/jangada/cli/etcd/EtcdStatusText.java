@@ -11,7 +11,7 @@ import dev.jangada.etcd.storage.mvcc.ClusterRecords;
 import dev.jangada.etcd.storage.mvcc.DatabaseStatus;
 import dev.jangada.etcd.storage.mvcc.PrefixStats;
 import dev.jangada.etcd.storage.wal.Replay;
-import dev.jangada.operations.etcd.EtcdContents;
+import dev.jangada.operations.source.etcd.EtcdContents;
 import java.text.NumberFormat;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.kube.model.Json;
-import dev.jangada.operations.hosts.HostAccess;
+import dev.jangada.operations.restore.hosts.HostAccess;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;

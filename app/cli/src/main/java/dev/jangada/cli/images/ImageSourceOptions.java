@@ -3,7 +3,7 @@ package dev.jangada.cli.images;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.images.BackupImages;
+import dev.jangada.operations.restore.images.BackupImages;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.repository.Repository;

@@ -4,7 +4,7 @@ import dev.jangada.backup.export.NewFile;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.operations.images.BackupImages;
+import dev.jangada.operations.restore.images.BackupImages;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.images.ImageList;

@@ -8,7 +8,7 @@ import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.kube.model.Json;
-import dev.jangada.operations.images.BackupImages;
+import dev.jangada.operations.restore.images.BackupImages;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.images.ImageList;

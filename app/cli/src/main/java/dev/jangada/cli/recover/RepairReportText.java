@@ -1,7 +1,7 @@
 package dev.jangada.cli.recover;
 
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.operations.procedure.Procedures;
+import dev.jangada.operations.recover.procedure.Procedures;
 import dev.jangada.recovery.plan.ProcedureWarning;
 import dev.jangada.recovery.proof.Check;
 import dev.jangada.recovery.proof.ProofMessage;

@@ -3,7 +3,7 @@ package dev.jangada.cli.recover;
 import dev.jangada.cli.terminal.MarkdownText;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.hosts.procedure.ProcedurePlan;
-import dev.jangada.operations.procedure.Procedures;
+import dev.jangada.operations.recover.procedure.Procedures;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.recovery.proof.Check;
 import java.time.Duration;

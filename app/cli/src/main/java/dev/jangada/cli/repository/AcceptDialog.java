@@ -4,8 +4,8 @@ import dev.jangada.backup.verify.VanishedSnapshots;
 import dev.jangada.cli.common.Confirmation;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.operations.maintenance.AcceptLosses;
-import dev.jangada.operations.maintenance.RepairRepository;
+import dev.jangada.operations.repository.AcceptLosses;
+import dev.jangada.operations.repository.RepairRepository;
 import dev.jangada.problem.Message;
 import java.util.function.Consumer;
 

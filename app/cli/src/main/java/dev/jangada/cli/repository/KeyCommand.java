@@ -12,7 +12,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.kube.model.Json;
-import dev.jangada.operations.maintenance.ManageKeys;
+import dev.jangada.operations.repository.ManageKeys;
 import dev.jangada.repository.KeyInfo;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;

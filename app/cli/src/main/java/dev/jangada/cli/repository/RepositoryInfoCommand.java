@@ -9,7 +9,7 @@ import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.terminal.KeyValueList;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.kube.model.Json;
-import dev.jangada.operations.maintenance.RepairRepository;
+import dev.jangada.operations.repository.RepairRepository;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryInfo;
 import dev.jangada.repository.format.Id;

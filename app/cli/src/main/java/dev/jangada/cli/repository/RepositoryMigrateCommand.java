@@ -12,7 +12,7 @@ import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.kube.model.Json;
-import dev.jangada.operations.maintenance.MigrateRepository;
+import dev.jangada.operations.repository.MigrateRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;

@@ -8,7 +8,7 @@ import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.OutputOption;
 import dev.jangada.cli.common.Progress;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.operations.maintenance.ProtectRepository;
+import dev.jangada.operations.repository.ProtectRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;

@@ -4,7 +4,7 @@ import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.Confirmation;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.operations.maintenance.RepairRepository;
+import dev.jangada.operations.repository.RepairRepository;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.lock.LockInfo;
 import dev.jangada.repository.lock.Locks;

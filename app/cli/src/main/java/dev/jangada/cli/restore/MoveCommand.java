@@ -10,7 +10,7 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.operations.move.Move;
 import dev.jangada.operations.move.MoveRequest;
-import dev.jangada.operations.movestate.MovePhase;
+import dev.jangada.operations.move.progress.MovePhase;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;

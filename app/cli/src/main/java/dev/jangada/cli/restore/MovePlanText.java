@@ -6,7 +6,7 @@ import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.operations.move.Move;
 import dev.jangada.operations.move.MovePlan;
 import dev.jangada.operations.move.MoveRequest;
-import dev.jangada.operations.movestate.MovePhase;
+import dev.jangada.operations.move.progress.MovePhase;
 import dev.jangada.problem.Message;
 import dev.jangada.restore.ConsequenceSummary;
 import dev.jangada.restore.RestoreMessage;

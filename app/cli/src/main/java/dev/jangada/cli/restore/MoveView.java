@@ -10,7 +10,7 @@ import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.move.Move;
 import dev.jangada.operations.move.MoveListener;
 import dev.jangada.operations.move.MovePlan;
-import dev.jangada.operations.movestate.MovePhase;
+import dev.jangada.operations.move.progress.MovePhase;
 import dev.jangada.operations.restore.ReadinessResult;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;

@@ -2,7 +2,7 @@ package dev.jangada.cli.schedule;
 
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.record.SwitchRecorder;
+import dev.jangada.operations.continuous.SwitchRecorder;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;

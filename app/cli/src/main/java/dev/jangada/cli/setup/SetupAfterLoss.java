@@ -5,7 +5,7 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.ShellWords;
 import dev.jangada.cli.terminal.KeyValueList;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.operations.installation.Installation;
+import dev.jangada.operations.recover.installation.Installation;
 import dev.jangada.operations.setup.RestoredCluster;
 import dev.jangada.operations.setup.RestoredCluster.Unusable;
 import dev.jangada.operations.setup.SettingsRestore;

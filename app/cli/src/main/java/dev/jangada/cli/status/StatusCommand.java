@@ -18,7 +18,7 @@ import dev.jangada.operations.fleet.Fleet;
 import dev.jangada.operations.fleet.FleetMetrics;
 import dev.jangada.operations.fleet.FleetReader;
 import dev.jangada.operations.fleet.Overview;
-import dev.jangada.operations.hosts.HostsOfPlatform;
+import dev.jangada.operations.restore.hosts.HostsOfPlatform;
 import dev.jangada.operations.setup.SheetKeys;
 import dev.jangada.operations.source.CommandOptions;
 import dev.jangada.operations.status.CollectStatus;

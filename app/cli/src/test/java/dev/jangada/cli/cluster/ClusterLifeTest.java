@@ -14,7 +14,7 @@ import dev.jangada.lab.JavaCommand;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.SystemdHost;
 import dev.jangada.lab.hosts.HostCluster;
-import dev.jangada.operations.workstation.AwaitedCluster;
+import dev.jangada.operations.setup.workstation.AwaitedCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

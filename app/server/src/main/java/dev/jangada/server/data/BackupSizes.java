@@ -3,7 +3,7 @@ package dev.jangada.server.data;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.concurrent.Workers;
-import dev.jangada.operations.browse.BrowseRepository;
+import dev.jangada.operations.repository.contents.BrowseRepository;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import java.util.List;

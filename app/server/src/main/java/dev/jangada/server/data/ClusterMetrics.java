@@ -18,7 +18,7 @@ import dev.jangada.backup.status.RecorderStatus;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.backup.status.StatusMetrics;
 import dev.jangada.backup.status.VolumeMetrics;
-import dev.jangada.operations.browse.BackupState;
+import dev.jangada.operations.repository.contents.BackupState;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.jangada.backup.incident.LastGoodMoment;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
-import dev.jangada.operations.browse.VolumeInventory;
+import dev.jangada.operations.repository.contents.VolumeInventory;
 import dev.jangada.problem.Problem;
 import java.time.Instant;
 import java.util.Comparator;

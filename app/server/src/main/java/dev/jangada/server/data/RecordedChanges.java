@@ -6,7 +6,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.incident.Incident;
 import dev.jangada.backup.incident.LogScanner;
 import dev.jangada.backup.incident.LogSummary;
-import dev.jangada.operations.incident.Incidents;
+import dev.jangada.operations.continuous.incident.Incidents;
 import dev.jangada.operations.source.PointInTime;
 import dev.jangada.operations.source.SourceName.StoredBackup;
 import dev.jangada.problem.Problem;

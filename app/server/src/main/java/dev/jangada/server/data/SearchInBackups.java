@@ -5,7 +5,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.kube.model.Gap;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.ObjectSource;
-import dev.jangada.operations.browse.BrowseRepository;
+import dev.jangada.operations.repository.contents.BrowseRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.server.data.ObjectSearch.Found;

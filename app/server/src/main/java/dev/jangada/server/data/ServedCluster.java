@@ -3,7 +3,7 @@ package dev.jangada.server.data;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.Notices;
 import dev.jangada.operations.access.UserPrompt;
-import dev.jangada.operations.browse.BrowseRepository;
+import dev.jangada.operations.repository.contents.BrowseRepository;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.backup.holds.Hold;
-import dev.jangada.operations.holds.Holds;
+import dev.jangada.operations.retention.holds.Holds;
 import dev.jangada.operations.source.CommandHints;
 import dev.jangada.server.html.Html;
 import java.util.List;

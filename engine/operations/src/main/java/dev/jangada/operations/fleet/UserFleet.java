@@ -8,7 +8,7 @@ import dev.jangada.operations.access.AccessMessage;
 import dev.jangada.operations.access.FleetMember;
 import dev.jangada.operations.access.Locations;
 import dev.jangada.operations.access.RepositoryChoice;
-import dev.jangada.operations.workstation.AwaitedCluster;
+import dev.jangada.operations.setup.workstation.AwaitedCluster;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.RepositoryLocation;

@@ -7,7 +7,7 @@ import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.transform.MappingType;
 import dev.jangada.kube.model.transform.WorkloadSuspension;
 import dev.jangada.operations.backup.BackupVolumes;
-import dev.jangada.operations.movestate.MovePhase;
+import dev.jangada.operations.move.progress.MovePhase;
 import dev.jangada.operations.restore.TargetNodes;
 import dev.jangada.operations.source.RequiredNamespaces;
 import dev.jangada.problem.ExitCode;

@@ -6,7 +6,7 @@ import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.movestate.MovePhase;
+import dev.jangada.operations.move.progress.MovePhase;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;

@@ -17,7 +17,7 @@ import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.hosts.restore.LocalCopy;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.StoredEtcdData;
-import dev.jangada.operations.hosts.HostFilesBackup;
+import dev.jangada.operations.restore.hosts.HostFilesBackup;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;

@@ -7,7 +7,7 @@ import dev.jangada.backup.evidence.SourceUse.Operation;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.inuse.SourcesInUse;
+import dev.jangada.operations.retention.inuse.SourcesInUse;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.plan.RecoveryPlan;

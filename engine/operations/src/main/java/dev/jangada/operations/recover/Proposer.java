@@ -7,7 +7,7 @@ import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.pki.ClusterPki;
 import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.workstation.AwaitedCluster;
+import dev.jangada.operations.setup.workstation.AwaitedCluster;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.recovery.planner.Choices;

@@ -7,7 +7,7 @@ import dev.jangada.hosts.procedure.ProcedurePlan;
 import dev.jangada.hosts.procedure.UnfinishedProcedure;
 import dev.jangada.hosts.ssh.SshConnector;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.procedure.Procedures;
+import dev.jangada.operations.recover.procedure.Procedures;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Platform;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.hosts.HostsOfPlatform;
+import dev.jangada.operations.restore.hosts.HostsOfPlatform;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;

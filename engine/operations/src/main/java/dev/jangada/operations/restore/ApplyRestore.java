@@ -10,7 +10,7 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.RepositoryOpener;
-import dev.jangada.operations.jobs.JobNodes;
+import dev.jangada.operations.access.jobs.JobNodes;
 import dev.jangada.operations.source.ClusterStateSource;
 import dev.jangada.operations.source.EncryptedSecrets;
 import dev.jangada.problem.ExitCode;

@@ -3,7 +3,7 @@ package dev.jangada.operations.restore;
 import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.evidence.SourceUse.Operation;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.inuse.SourcesInUse;
+import dev.jangada.operations.retention.inuse.SourcesInUse;
 import dev.jangada.operations.source.ChosenMoment;
 import dev.jangada.operations.source.ClusterStateSource.Origin;
 import dev.jangada.restore.Outcome;

@@ -7,7 +7,7 @@ import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.ssh.SshConnector;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.jobs.JobNodes;
+import dev.jangada.operations.access.jobs.JobNodes;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;

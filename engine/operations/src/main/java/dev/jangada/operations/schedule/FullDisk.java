@@ -4,7 +4,7 @@ import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.StepRunner.Done;
 import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.maintenance.PruneRepository;
+import dev.jangada.operations.repository.PruneRepository;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;

@@ -5,7 +5,7 @@ import dev.jangada.backup.schedule.StepRunner.Done;
 import dev.jangada.backup.schedule.StepRunner.Due;
 import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.maintenance.ProtectRepository;
+import dev.jangada.operations.repository.ProtectRepository;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.versions.Renewal;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.jangada.operations.setup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.operations.workstation.SavedSettings;
+import dev.jangada.operations.setup.workstation.SavedSettings;
 import dev.jangada.settings.SettingsEditor;
 import dev.jangada.settings.SettingsFile;
 import dev.jangada.settings.messages.Mistake;

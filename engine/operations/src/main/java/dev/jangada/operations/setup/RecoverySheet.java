@@ -10,7 +10,7 @@ import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.Provenance;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.jobs.JobNodes;
+import dev.jangada.operations.access.jobs.JobNodes;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.lock.ProcessIdentity;

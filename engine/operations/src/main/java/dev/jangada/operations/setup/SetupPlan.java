@@ -3,7 +3,7 @@ package dev.jangada.operations.setup;
 import dev.jangada.files.AtomicFile;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.workstation.AwaitedCluster;
+import dev.jangada.operations.setup.workstation.AwaitedCluster;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.LocalizedMessage;

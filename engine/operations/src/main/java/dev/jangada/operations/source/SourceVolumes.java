@@ -11,7 +11,7 @@ import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.access.BackupFinder;
-import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.operations.repository.catalog.RepositoryCatalog;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;

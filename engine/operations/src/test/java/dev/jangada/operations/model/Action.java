@@ -2,8 +2,8 @@ package dev.jangada.operations.model;
 
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.operations.backup.CreateBackup;
-import dev.jangada.operations.forget.ForgetBackups;
 import dev.jangada.operations.model.Model.Effect;
+import dev.jangada.operations.retention.ForgetBackups;
 import dev.jangada.repository.format.Id;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.jangada.operations.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.operations.maintenance.CheckRepository;
+import dev.jangada.operations.repository.CheckRepository;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.backend.FileKind;

@@ -10,7 +10,7 @@ import dev.jangada.backup.schedule.Step;
 import dev.jangada.backup.schedule.StepResult;
 import dev.jangada.backup.schedule.StepResult.Outcome;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.maintenance.CheckRepository;
+import dev.jangada.operations.repository.CheckRepository;
 import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Remark;

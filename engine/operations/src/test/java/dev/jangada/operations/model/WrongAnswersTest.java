@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.forget.ForgetBackups;
-import dev.jangada.operations.maintenance.RepairRepository;
 import dev.jangada.operations.model.WrongAnswers.Mistake;
 import dev.jangada.operations.model.WrongAnswers.Question;
+import dev.jangada.operations.repository.RepairRepository;
+import dev.jangada.operations.retention.ForgetBackups;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.RescuedRepositories;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.files.journal.JournalFolders;
 import dev.jangada.kube.model.transform.MappingType;
 import dev.jangada.lab.Parts;
-import dev.jangada.operations.movestate.MovePhase;
+import dev.jangada.operations.move.progress.MovePhase;
 import dev.jangada.restore.RestoreFolder;
 import dev.jangada.restore.RestoreSummary;
 import java.io.IOException;

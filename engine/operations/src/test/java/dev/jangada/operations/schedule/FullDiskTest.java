@@ -8,7 +8,7 @@ import dev.jangada.backup.schedule.StepRunner.Done;
 import dev.jangada.backup.schedule.StepRunner.Due;
 import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.etcd.client.EtcdClientMessage;
-import dev.jangada.operations.catalog.StoredNights;
+import dev.jangada.operations.repository.catalog.StoredNights;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupLayout;
 import dev.jangada.kube.model.Json;
-import dev.jangada.operations.catalog.StoredNights;
+import dev.jangada.operations.repository.catalog.StoredNights;
 import dev.jangada.repair.diagnosis.HostBackup;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.write.DirectoryWriter;

@@ -3,7 +3,7 @@ package dev.jangada.cli.volumes.data;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.catalog.RecordedSnapshots;
+import dev.jangada.operations.repository.catalog.RecordedSnapshots;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.Problem;

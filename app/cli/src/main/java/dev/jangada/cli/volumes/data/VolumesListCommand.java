@@ -15,7 +15,7 @@ import dev.jangada.cli.volumes.backup.VolumeJson;
 import dev.jangada.cli.volumes.backup.VolumeRunView;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Json;
-import dev.jangada.operations.catalog.RepositoryCatalog;
+import dev.jangada.operations.repository.catalog.RepositoryCatalog;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;

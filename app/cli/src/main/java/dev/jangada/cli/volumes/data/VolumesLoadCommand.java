@@ -12,7 +12,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.load.LoadDump;
+import dev.jangada.operations.restore.dumps.LoadDump;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ExitCode;

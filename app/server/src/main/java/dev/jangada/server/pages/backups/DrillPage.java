@@ -22,7 +22,7 @@ import static dev.jangada.server.html.Html.when;
 import dev.jangada.backup.evidence.DrillRecord;
 import dev.jangada.backup.evidence.DrillRecord.State;
 import dev.jangada.backup.evidence.EvidenceEntry;
-import dev.jangada.operations.browse.BrowseRepository;
+import dev.jangada.operations.repository.contents.BrowseRepository;
 import dev.jangada.problem.Remark;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.LocaleFormat;

@@ -10,7 +10,7 @@ import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.Pin;
-import dev.jangada.operations.forget.PinBackup;
+import dev.jangada.operations.retention.PinBackup;
 import dev.jangada.repository.Repository;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.FormAnswer;

@@ -11,7 +11,7 @@ import dev.jangada.backup.retention.RetentionCandidate;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.operations.access.ConfiguredRetention;
-import dev.jangada.operations.forget.ForgetBackups;
+import dev.jangada.operations.retention.ForgetBackups;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;

@@ -7,7 +7,7 @@ import static dev.jangada.server.html.Html.link;
 import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.when;
 
-import dev.jangada.operations.browse.BackupState;
+import dev.jangada.operations.repository.contents.BackupState;
 import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.ListedBackup;

@@ -31,7 +31,7 @@ import dev.jangada.hosts.procedure.ProcedureProgress;
 import dev.jangada.hosts.procedure.ProcedureProgress.Phase;
 import dev.jangada.hosts.procedure.ProcedureProgress.State;
 import dev.jangada.hosts.procedure.StepKind;
-import dev.jangada.operations.procedure.Procedures;
+import dev.jangada.operations.recover.procedure.Procedures;
 import dev.jangada.recovery.plan.RecoveryPlan;
 import dev.jangada.repair.procedure.RepairKind;
 import dev.jangada.repair.procedure.RepairPlan;

@@ -22,7 +22,7 @@ import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.kube.model.ObjectSource;
-import dev.jangada.operations.browse.VolumeInventory;
+import dev.jangada.operations.repository.contents.VolumeInventory;
 import dev.jangada.restore.source.HelmRevision;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.NamespaceContents;

@@ -32,7 +32,7 @@ import static dev.jangada.server.html.Html.when;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
-import dev.jangada.operations.browse.BackupState;
+import dev.jangada.operations.repository.contents.BackupState;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceName.StoredBackup;
 import dev.jangada.problem.Problem;

@@ -2,7 +2,7 @@ package dev.jangada.server.pages.volumes;
 
 import static dev.jangada.server.html.Html.tag;
 
-import dev.jangada.operations.browse.VolumeInventory;
+import dev.jangada.operations.repository.contents.VolumeInventory;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.html.Html;

@@ -19,7 +19,7 @@ import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.backup.format.Backup;
-import dev.jangada.operations.browse.BackupListing;
+import dev.jangada.operations.repository.contents.BackupListing;
 import dev.jangada.problem.Remark;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.MissingRight;

@@ -24,7 +24,7 @@ import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
-import dev.jangada.operations.browse.VolumeInventory;
+import dev.jangada.operations.repository.contents.VolumeInventory;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.Forms;
 import dev.jangada.server.frame.HoldList;

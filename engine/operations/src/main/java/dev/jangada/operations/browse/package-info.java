@@ -1,5 +1,0 @@
-/** Reads what a repository holds, for the commands and pages that only show it. Changes nothing, and must not use the terminal. */
-@NullMarked
-package dev.jangada.operations.browse;
-
-import org.jspecify.annotations.NullMarked;

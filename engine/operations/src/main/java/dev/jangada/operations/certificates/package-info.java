@@ -1,5 +1,0 @@
-/** Lists and renews the certificates on the hosts of a cluster. Must not use the terminal. */
-@NullMarked
-package dev.jangada.operations.certificates;
-
-import org.jspecify.annotations.NullMarked;

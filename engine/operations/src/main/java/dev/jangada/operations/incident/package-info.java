@@ -1,5 +1,0 @@
-/** Mass deletions in a cluster: lists them, and sends a notification for each. Never restores. */
-@NullMarked
-package dev.jangada.operations.incident;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads from a backup how its cluster was installed, and writes what an installer needs to do the same on new hosts. Begin with {@link dev.jangada.operations.installation.Installation}. It contacts no host. */
-@NullMarked
-package dev.jangada.operations.installation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Turns the settings into the Jobs that move volume data, and decides what those Jobs receive. */
-@NullMarked
-package dev.jangada.operations.jobs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Checks, repairs, prunes and copies a repository with all kinds of data in it, and records the damage that it finds. It must not use the
- * terminal, or decide what retention removes.
- */
-@NullMarked
-package dev.jangada.operations.maintenance;
-
-import org.jspecify.annotations.NullMarked;

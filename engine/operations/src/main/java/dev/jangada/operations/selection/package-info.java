@@ -1,5 +1,0 @@
-/** Turns the settings into the objects and volumes that a backup has. Backups and the status both need that. */
-@NullMarked
-package dev.jangada.operations.selection;
-
-import org.jspecify.annotations.NullMarked;

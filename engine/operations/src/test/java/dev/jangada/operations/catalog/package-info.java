@@ -1,5 +1,0 @@
-/** Tests of the catalog, and a repository that tests fill directly. */
-@NullMarked
-package dev.jangada.operations.catalog;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the removal of backups. */
-@NullMarked
-package dev.jangada.operations.forget;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests the generated configuration of the installers, without hosts. */
-@NullMarked
-package dev.jangada.operations.installation;
-
-import org.jspecify.annotations.NullMarked;

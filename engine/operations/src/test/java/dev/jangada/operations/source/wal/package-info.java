@@ -1,0 +1,5 @@
+/** Tests of this package. */
+@NullMarked
+package dev.jangada.operations.source.wal;
+
+import org.jspecify.annotations.NullMarked;
