@@ -6,6 +6,7 @@ import dev.jangada.backup.changes.ChangeLogHealing;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.operations.repository.catalog.RepositoryCatalog;
+import dev.jangada.operations.repository.catalog.RestorePoint;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.backend.FileKind;
@@ -19,8 +20,10 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.MalformedException;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.record.RecordOfSnapshots;
+import dev.jangada.volumes.maintenance.VolumeHistory;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
@@ -28,6 +31,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -153,18 +157,20 @@ final class HealFromCopy {
         var catalog = RepositoryCatalog.of(repository);
         Map<Id, Origin> origins = catalog.runs(Optional.empty()).stream()
                 .collect(Collectors.toMap(VolumeRuns.Entry::id, VolumeRuns.Entry::origin));
-        Set<List<Object>> missing = DamageRecorder.points(catalog).stream()
-                .flatMap(point -> point.losses().stream())
-                .flatMap(loss ->
-                        loss.name().map(name -> key(Objects.requireNonNull(origins.get(loss.run())), name)).stream())
-                .collect(Collectors.toSet());
-        List<Id> there = missing.isEmpty()
-                ? List.of()
-                : new VolumeStore(copy)
-                        .catalog(Optional.empty()).all().stream()
-                                .filter(volume -> missing.contains(key(volume.origin(), volume.name())))
-                                .map(VolumeBackup::id)
-                                .toList();
+        List<RestorePoint> lacking = DamageRecorder.points(catalog).stream()
+                .filter(point -> !point.losses().isEmpty())
+                .toList();
+        var inCopy = new HashMap<String, VolumeCatalog>();
+        var there = new LinkedHashSet<Id>();
+        for (RestorePoint point : lacking) {
+            VolumeCatalog intact = inCopy.computeIfAbsent(
+                    point.backup().cluster(), cluster -> new VolumeStore(copy).catalog(Optional.of(cluster)));
+            for (VolumeHistory.Loss loss : point.losses()) {
+                Origin lost = Objects.requireNonNull(origins.get(loss.run()));
+                loss.name()
+                        .ifPresent(name -> supply(intact, point, name, lost).forEach(volume -> there.add(volume.id())));
+            }
+        }
         if (!there.isEmpty()) {
             Repository healed = repository.nestedRepository().createLike(copy);
             long added = copyBack(volumes, healed, there).stream()
@@ -183,8 +189,19 @@ final class HealFromCopy {
         }
     }
 
-    private static List<Object> key(Origin origin, VolumeName name) {
-        return List.of(origin.cluster(), origin.backup(), name);
+    /** Moments that were just put back can need a run that has expired with them. Their loss then names an older run. */
+    private static List<VolumeBackup> supply(VolumeCatalog intact, RestorePoint point, VolumeName name, Origin lost) {
+        List<VolumeBackup> same = intact.history(name).stream()
+                .filter(volume -> volume.origin().backup().equals(lost.backup()))
+                .toList();
+        return !same.isEmpty() || point.window().isEmpty()
+                ? same
+                : intact
+                        .find(name, point.first())
+                        .filter(later ->
+                                lost.backupTime().filter(later.time()::isAfter).isPresent())
+                        .stream()
+                        .toList();
     }
 
     private List<CopiedSnapshot> copyBack(Repository from, Repository to, Collection<Id> snapshots) {

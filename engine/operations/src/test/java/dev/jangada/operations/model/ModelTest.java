@@ -99,6 +99,13 @@ class ModelTest extends SimulatedLives {
                                 "FAILED_WORKLOAD_IN_COPY")));
     }
 
+    /** With this seed, an emptied volume keeps the record of a run whose other volumes have expired. */
+    @Test
+    @Tag("release")
+    void momentsThatACopyPutsBackGetTheirVolumesToo() {
+        liveWithCopy(556_615_551, List.of(List.of("COPY_KEEPS_LESS", "COPY_VANISHES", "SET_BACK_IN_A_POD")));
+    }
+
     private void liveWithCopy(long seed, List<List<String>> lives) {
         liveAll(
                 lives.size(),

@@ -45,6 +45,11 @@ public final class RestorePoint {
         return window;
     }
 
+    /** Which volume data a restore of the backup, or of the first moment, uses. */
+    public AsOf first() {
+        return first;
+    }
+
     /** The volume backups that a restore uses, its own or earlier ones, and their run records. */
     public VolumeNeeds needs() {
         return history().needs(earliest(), last);
