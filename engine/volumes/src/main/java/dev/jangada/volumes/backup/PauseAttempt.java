@@ -1,5 +1,7 @@
 package dev.jangada.volumes.backup;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.concurrent.Backoff;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.filetree.capture.Amendment;
 import dev.jangada.filetree.remote.GroupPause;
@@ -25,6 +27,10 @@ import java.util.stream.Stream;
 
 /** One pause of a {@link Member}: it stages the files that have changed, and takes the snapshots again. Closing frees what was not used. */
 final class PauseAttempt implements AutoCloseable {
+
+    /** The default grace period of a Pod. */
+    private static final Backoff WAIT_FOR_PODS =
+            Backoff.doubling(Duration.ofMillis(250), Duration.ofSeconds(1)).withLimit(Duration.ofSeconds(30));
 
     private final List<VolumeCopy> copies;
     private final List<VolumeCopy> files;
@@ -75,7 +81,7 @@ final class PauseAttempt implements AutoCloseable {
         PauseRules.Target target = copies.stream()
                 .map(copy -> rules.target(
                         copy.planned().claim().tree(),
-                        copy.users(),
+                        settledUsers(rules, copy),
                         copy.start().withHooks()))
                 .reduce(PauseRules.Target::and)
                 .orElseThrow(() -> new Problem(ExitCode.REFUSED, PauseMessage.PAUSE_WITHOUT_WRITER));
@@ -88,6 +94,22 @@ final class PauseAttempt implements AutoCloseable {
             throw replaced(target);
         }
         return target;
+    }
+
+    /** Nightly Jobs and nightly backups meet often. */
+    private static List<ObjectNode> settledUsers(PauseRules rules, VolumeCopy copy) {
+        ObjectNode claim = copy.planned().claim().tree();
+        Backoff.Pauses pauses = WAIT_FOR_PODS.start();
+        while (true) {
+            List<ObjectNode> users = copy.users();
+            if (pauses.isOver()
+                    || rules.obstacle(claim, users, copy.start().withHooks())
+                            .filter(why -> PauseRules.passes(why, claim, users))
+                            .isEmpty()) {
+                return users;
+            }
+            pauses.sleep();
+        }
     }
 
     private static Problem replaced(PauseRules.Target target) {

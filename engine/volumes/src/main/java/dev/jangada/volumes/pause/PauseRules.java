@@ -108,6 +108,29 @@ public record PauseRules(Optional<Duration> maxPause, boolean together) {
         }
     }
 
+    /** Whether an obstacle will probably be gone in a few seconds: a writer is starting or ending, or belongs to a Job. */
+    public static boolean passes(LocalizedMessage obstacle, JsonNode claim, List<? extends JsonNode> users) {
+        List<? extends JsonNode> writers = writers(claim, users);
+        if (obstacle.message() == PauseMessage.PAUSE_POD_STARTING) {
+            return writers.stream().noneMatch(PauseRules::isStuck);
+        }
+        return (obstacle.message() == PauseMessage.PAUSE_SEVERAL_WRITERS
+                        || obstacle.message() == PauseMessage.PAUSE_SEVERAL_NODES)
+                && writers.stream()
+                                .filter(pod -> !VolumeApi.isTerminating(pod) && !isOwnedBy(pod, "Job"))
+                                .count()
+                        <= 1;
+    }
+
+    private static boolean isStuck(JsonNode pod) {
+        return pod.path("status").findValues("waiting").stream()
+                .anyMatch(waiting -> !waiting.path("reason").asText().matches("ContainerCreating|PodInitializing"));
+    }
+
+    private static boolean isOwnedBy(JsonNode pod, String kind) {
+        return pod.at("/metadata/ownerReferences").findValuesAsText("kind").contains(kind);
+    }
+
     /**
      * The Pods to pause for a PVC.
      *
@@ -241,7 +264,7 @@ public record PauseRules(Optional<Duration> maxPause, boolean together) {
         JsonNode spec = pod.path("spec");
         return spec.path("hostNetwork").asBoolean()
                 || spec.path("hostPID").asBoolean()
-                || pod.at("/metadata/ownerReferences").findValuesAsText("kind").contains("DaemonSet")
+                || isOwnedBy(pod, "DaemonSet")
                 || runsEtcd(pod)
                 // An init container that has set a sysctl, as Elasticsearch has one, no longer runs.
                 || Stream.concat(

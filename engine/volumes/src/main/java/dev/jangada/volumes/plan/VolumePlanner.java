@@ -20,6 +20,8 @@ import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.mount.VolumePath;
 import dev.jangada.volumes.mount.VolumeSource;
+import dev.jangada.volumes.pause.PauseMessage;
+import dev.jangada.volumes.pause.PauseRules;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun.Missing;
@@ -195,7 +197,11 @@ public final class VolumePlanner {
                 hooks.hooks(),
                 hooks.warnings(),
                 warnings,
-                options.pause().obstacle(claimTree, podTrees, !hooks.hooks().isEmpty()));
+                options.pause()
+                        .obstacle(claimTree, podTrees, !hooks.hooks().isEmpty())
+                        // The pause waits for that.
+                        .filter(why -> why.message() != PauseMessage.PAUSE_POD_STARTING
+                                || !PauseRules.passes(why, claimTree, podTrees)));
     }
 
     /**

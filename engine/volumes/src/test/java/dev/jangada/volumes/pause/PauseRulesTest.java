@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,25 @@ class PauseRulesTest {
                 .isEqualTo(Optional.of(why)
                         .filter(_ -> why != PauseMessage.PAUSE_NEEDS_CONSENT
                                 && why != PauseMessage.PAUSE_ETCD_NEEDS_CONSENT));
+    }
+
+    @Test
+    void onlyAPodThatStartsEndsOrBelongsToAJobIsWaitedFor() {
+        ObjectNode server = pod("/spec", "");
+        String waiting = "'state': {'waiting': {'reason': '%s'}}";
+        Predicate<List<ObjectNode>> passes =
+                users -> PauseRules.passes(RULES.obstacle(claim, users, false).orElseThrow(), claim, users);
+
+        assertThat(List.of(
+                        List.of(pod("/status/containerStatuses/0", waiting.formatted("ContainerCreating"))),
+                        List.of(server, pod("/metadata", "'deletionTimestamp': '2026-01-01T00:00:00Z'")),
+                        List.of(server, pod("/metadata", "'ownerReferences': [{'kind': 'Job'}]"))))
+                .allMatch(passes);
+        assertThat(List.of(
+                        List.of(pod("/status/containerStatuses/0", waiting.formatted("CrashLoopBackOff"))),
+                        List.of(server, pod("/metadata", "'name': 'db-1'")),
+                        List.of(pod("/spec", "'hostPID': true"))))
+                .noneMatch(passes);
     }
 
     @Test
