@@ -1,6 +1,7 @@
 package dev.jangada.operations;
 
 import dev.jangada.backup.etcd.WorkFolder;
+import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kubespray.run.ClusterRuns;
 import dev.jangada.operations.access.BackupFinder;
 import dev.jangada.operations.access.ClusterAccess;
@@ -19,7 +20,10 @@ import dev.jangada.operations.source.CommandHints;
 import dev.jangada.operations.source.MomentFinder;
 import dev.jangada.operations.source.SourceOpener;
 import dev.jangada.operations.source.wal.MemberWal;
+import dev.jangada.repository.Repository;
+import dev.jangada.repository.crypto.EncryptionKey;
 import dev.jangada.restore.Restores;
+import dev.jangada.restore.shared.SharedJournals;
 import dev.jangada.settings.CopySettings;
 import dev.jangada.settings.RetentionSettings;
 import dev.jangada.settings.Settings;
@@ -88,6 +92,11 @@ public final class Cluster {
     /** This cluster under the name that its backups have; if empty, the settings decide. */
     public Cluster withName(Optional<String> name) {
         return new Cluster(user, version, api, hints, name, etcd, hosts, repository);
+    }
+
+    /** This cluster without the namespaces that the caller has selected. */
+    public Cluster withAllNamespaces() {
+        return new Cluster(user, version, api.withAllNamespaces(), hints, name, etcd, hosts, repository);
     }
 
     /** This cluster with other etcd endpoints or credentials. */
@@ -252,6 +261,19 @@ public final class Cluster {
     /** The plans and journals of restores. */
     public Restores restores() {
         return new Restores(stateFolder());
+    }
+
+    /** Their copies in a running cluster. */
+    public SharedJournals sharedRestores(LiveSource target, Supplier<EncryptionKey> key) {
+        return new SharedJournals(
+                target, SharedJournals.Type.RESTORE, restores().folders(), restores()::machine, key);
+    }
+
+    /** Opens the repository for its key alone. */
+    public EncryptionKey repositoryKey() {
+        try (Repository open = repository().open()) {
+            return open.key();
+        }
     }
 
     /** The folder with the plans and journals of etcd recoveries. */

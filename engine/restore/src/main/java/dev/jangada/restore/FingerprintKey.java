@@ -1,6 +1,7 @@
 package dev.jangada.restore;
 
 import dev.jangada.files.AtomicFile;
+import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.compare.Fingerprint;
 import java.io.IOException;
@@ -12,17 +13,28 @@ import java.security.SecureRandom;
 import java.util.UUID;
 
 /**
- * The secret key of the fingerprints in plans. It stays on this machine, outside the plans, so that a plan alone does not help to guess the
- * passwords in its objects.
+ * The secret key of the fingerprints in plans. It stays outside the plans, so that a plan alone does not help to guess the passwords in its
+ * objects. Each machine has one, and an operation that others can continue takes it along.
  */
 public final class FingerprintKey {
 
     private static final int BYTES = 32;
 
+    static final String FILE = "fingerprint.key";
+
+    /** The restores of a move are in {@code steps/STEP/ID} of its folder. */
+    private static final int DEPTH = 3;
+
     private final byte[] key;
+    private final String machine;
 
     private FingerprintKey(byte[] key) {
+        this(key, UUID.nameUUIDFromBytes(key).toString());
+    }
+
+    private FingerprintKey(byte[] key, String machine) {
         this.key = key;
+        this.machine = machine;
     }
 
     /**
@@ -45,9 +57,33 @@ public final class FingerprintKey {
         }
     }
 
-    /** Tells the state directory of this key from all others, and reveals nothing about the key. */
-    public String id() {
-        return UUID.nameUUIDFromBytes(key).toString();
+    /** The key that an operation has taken along, or else this one. */
+    FingerprintKey orThatOf(JournalFolder folder) throws IOException {
+        Path directory = folder.path();
+        for (int level = 0; level <= DEPTH && directory != null; level++) {
+            if (Files.exists(directory.resolve(FILE))) {
+                return new FingerprintKey(Files.readAllBytes(directory.resolve(FILE)), machine);
+            }
+            directory = directory.getParent();
+        }
+        return this;
+    }
+
+    /** Makes this the key of an operation on any machine, unless it has one. */
+    public void keepIn(JournalFolder folder) {
+        Path file = folder.path().resolve(FILE);
+        try {
+            if (!Files.exists(file)) {
+                AtomicFile.replace(file, key);
+            }
+        } catch (IOException e) {
+            throw JournalFolder.cannotWrite(file, e);
+        }
+    }
+
+    /** Tells this state directory from all others, and reveals nothing about a key. */
+    public String machine() {
+        return machine;
     }
 
     /** The fingerprint of an object's content. */

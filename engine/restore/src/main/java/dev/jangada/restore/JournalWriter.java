@@ -19,8 +19,10 @@ public final class JournalWriter implements AutoCloseable {
     private final RestoreProgress progress;
     private final Journal journal;
     private final RestoreListener listener;
+    private final Runnable checkpoint;
 
-    private JournalWriter(RestoreProgress progress, Journal journal, RestoreListener listener) {
+    private JournalWriter(RestoreProgress progress, Journal journal, RestoreListener listener, Runnable checkpoint) {
+        this.checkpoint = checkpoint;
         this.progress = progress;
         this.journal = journal;
         this.listener = listener;
@@ -31,23 +33,30 @@ public final class JournalWriter implements AutoCloseable {
      *
      * @param file the journal
      * @param now asks the target for the time; only called by the first run
+     * @param checkpoint lets other machines see the journal; see {@link #checkpoint}
      * @throws Problem if the journal cannot be read or written, or the target does not answer
      */
-    public static JournalWriter begin(Path file, Supplier<Optional<RestoreStart>> now, RestoreListener listener) {
+    public static JournalWriter begin(
+            Path file, Supplier<Optional<RestoreStart>> now, RestoreListener listener, Runnable checkpoint) {
         RestoreProgress progress = RestoreProgress.of(file);
         Instant began = Instant.now();
         Optional<RestoreStart> start = progress.began().isEmpty() ? now.get() : Optional.empty();
         Journal journal = Journal.open(file);
         ObjectNode line = Json.object().put("began", began.toString());
         start.ifPresent(known -> line.set("target", known.toJson()));
-        journal.append(line);
+        journal.appendAndSync(line);
         progress.beginRun(began, start);
-        return new JournalWriter(progress, journal, listener);
+        return new JournalWriter(progress, journal, listener, checkpoint);
     }
 
     /** What has been done until now, by this run and earlier ones. */
     public RestoreProgress progress() {
         return progress;
+    }
+
+    /** Precedes changes that another machine must know of if this one is lost. Each step of an entry with volume data ends with it. */
+    public void checkpoint() {
+        checkpoint.run();
     }
 
     /** Tells the listener what the restore waits for. */
@@ -75,6 +84,7 @@ public final class JournalWriter implements AutoCloseable {
         journal.appendAndSync(
                 Json.object().put("data", entry).put("step", step.storedCode()).set("value", value));
         progress.setDataStep(entry, step.storedCode(), value);
+        checkpoint.run();
     }
 
     /** Records that an object's owner references were set after all owners existed. */

@@ -61,6 +61,11 @@ public record RestoreFolder(JournalFolder state) {
         return path().resolve("secrets.key");
     }
 
+    /** The {@link FingerprintKey} of a restore that other machines can continue. */
+    public Path fingerprintKey() {
+        return path().resolve(FingerprintKey.FILE);
+    }
+
     /**
      * Makes the saved Secrets unreadable for good.
      *

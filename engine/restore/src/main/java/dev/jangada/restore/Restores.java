@@ -45,10 +45,28 @@ public final class Restores {
      */
     public FingerprintKey key() {
         try {
-            return FingerprintKey.of(PrivateFiles.createDirectories(directory).resolve("fingerprint.key"));
+            return FingerprintKey.of(PrivateFiles.createDirectories(directory).resolve(FingerprintKey.FILE));
         } catch (IOException e) {
             throw JournalFolder.cannotWrite(directory, e);
         }
+    }
+
+    /** As {@link #key()}, for an operation that may have begun on another machine. */
+    public FingerprintKey key(JournalFolder operation) {
+        try {
+            return key().orThatOf(operation);
+        } catch (IOException e) {
+            throw JournalFolder.cannotWrite(operation.path(), e);
+        }
+    }
+
+    /** See {@link FingerprintKey#machine}. */
+    public String machine() {
+        return key().machine();
+    }
+
+    public JournalFolders folders() {
+        return folders;
     }
 
     /**
@@ -75,6 +93,7 @@ public final class Restores {
             Files.deleteIfExists(folder.objectsToStart());
             Files.deleteIfExists(folder.heldBackObjects());
             Files.deleteIfExists(folder.secretsKey());
+            Files.deleteIfExists(folder.fingerprintKey());
             Files.delete(folder.path());
             return true;
         } catch (IOException e) {

@@ -47,7 +47,7 @@ class OutdatedWritesTest extends SharedTarget {
         RestoreFolder folder = restoring.restores().create();
         try (LiveSource live = Restoring.open(cluster);
                 JournalWriter journal =
-                        JournalWriter.begin(folder.journal(), Optional::empty, new RestoreListener() {})) {
+                        JournalWriter.begin(folder.journal(), Optional::empty, new RestoreListener() {}, () -> {})) {
             Plan plan = new OverwritePlanner(live, restoring.restores().key())
                     .plan(folder, "backup:test", List.of(overwrite), List.of(), files);
             assertThat(OutdatedWrites.of(plan, folder, live)).isEqualTo(new OutdatedWrites(List.of(), List.of(pvc)));

@@ -3,7 +3,6 @@ package dev.jangada.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.concurrent.Background;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.lab.Standalone;
@@ -119,23 +118,6 @@ final class TwoWorkstationsTest extends VolumeDataTarget {
         assertThat(colleague.apply(colleague.plan("both", "data-db-0")).complete())
                 .isTrue();
         awaitRunning("both", 1);
-    }
-
-    private List<JsonNode> leases(String namespace) {
-        return api.get(leasesPath(namespace)).path("items").valueStream().toList();
-    }
-
-    private static String leasesPath(String namespace) {
-        return "/apis/coordination.k8s.io/v1/namespaces/" + namespace + "/leases";
-    }
-
-    /** Moves the server's time of the last renewal into the past. The server would ignore a change of the time alone. */
-    private void expire(String namespace) {
-        JsonNode lease = leases(namespace).getFirst();
-        lease.withObject("/metadata/managedFields/0")
-                .put("time", "2020-01-01T00:00:00Z")
-                .put("manager", "earlier");
-        api.put(leasesPath(namespace) + "/" + lease.at("/metadata/name").asText(), lease);
     }
 
     private final class Colleague {

@@ -185,6 +185,25 @@ abstract class VolumeDataTarget extends RestoreTarget {
         until(() -> live(pvc).at("/status/phase").asText().equals("Bound"), name + " is bound");
     }
 
+    List<JsonNode> leases(String namespace) {
+        return api.get(leasesPath(namespace)).path("items").valueStream().toList();
+    }
+
+    private static String leasesPath(String namespace) {
+        return "/apis/coordination.k8s.io/v1/namespaces/" + namespace + "/leases";
+    }
+
+    /** Moves the server's time of the last renewals into the past. The server would ignore a change of the time alone. */
+    void expire(String namespace) {
+        for (JsonNode lease : leases(namespace)) {
+            lease.withObject("/metadata/managedFields/0")
+                    .put("time", "2020-01-01T00:00:00Z")
+                    .put("manager", "earlier");
+            lease.withObject("/metadata").remove("resourceVersion");
+            api.patch(leasesPath(namespace) + "/" + lease.at("/metadata/name").asText(), lease);
+        }
+    }
+
     static String setPath(String namespace) {
         return "/apis/apps/v1/namespaces/" + namespace + "/statefulsets/db";
     }
@@ -303,7 +322,7 @@ abstract class VolumeDataTarget extends RestoreTarget {
                         restores.key(),
                         wait,
                         new RestoreListener() {})
-                .run(Optional.of(volumes));
+                .run(Optional.of(volumes), () -> {});
         return RestoreReport.of(Restoring.folder(plan));
     }
 }

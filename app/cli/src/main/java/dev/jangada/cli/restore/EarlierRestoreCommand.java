@@ -2,6 +2,7 @@ package dev.jangada.cli.restore;
 
 import dev.jangada.cli.common.DryRunOption;
 import dev.jangada.cli.common.Jangada;
+import dev.jangada.operations.Cluster;
 import dev.jangada.restore.RestoreFolder;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -34,8 +35,8 @@ abstract class EarlierRestoreCommand implements Callable<Integer> {
     }
 
     /** The folder of the earlier restore. Refuses options of {@code jangada restore} before the name of this command. */
-    final RestoreFolder earlier(String command) {
+    final RestoreFolder earlier(String command, Cluster cluster) {
         restore.requireNoOptions(command);
-        return RestoreRun.restores(jangada).open(id);
+        return RestoreRun.find(jangada, cluster, id, apply.cluster());
     }
 }

@@ -11,6 +11,7 @@ import dev.jangada.concurrent.Interruption;
 import dev.jangada.operations.move.Move;
 import dev.jangada.operations.move.MoveRequest;
 import dev.jangada.operations.move.progress.MovePhase;
+import dev.jangada.operations.restore.ReadinessResult;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
@@ -47,6 +48,9 @@ public final class MoveCommand implements Callable<Integer> {
 
     @Option(names = "--back", descriptionKey = "move.back")
     private boolean goesBack;
+
+    @Option(names = "--discard-changes", descriptionKey = "move.discard-changes")
+    private boolean discards;
 
     @Option(names = "--target-is-down", descriptionKey = "move.target-is-down")
     private boolean isTargetDown;
@@ -92,8 +96,12 @@ public final class MoveCommand implements Callable<Integer> {
         if (switches && goesBack) {
             throw new Problem(ExitCode.USAGE, RestoreCommandMessage.MOVE_SWITCH_OR_BACK);
         }
-        if (isTargetDown && !goesBack) {
-            throw new Problem(ExitCode.USAGE, CommandMessage.RESTORE_OPTION_NEEDS, "--target-is-down", "--back");
+        if ((isTargetDown || discards) && !goesBack) {
+            throw new Problem(
+                    ExitCode.USAGE,
+                    CommandMessage.RESTORE_OPTION_NEEDS,
+                    discards ? "--discard-changes" : "--target-is-down",
+                    "--back");
         }
         var request = new MoveRequest(
                 jangada.globals().namespaces(), Optional.ofNullable(target), changes.mappings(), changes.rules());
@@ -125,7 +133,7 @@ public final class MoveCommand implements Callable<Integer> {
         Optional<MovePhase> phase = move.phase();
         if (phase.filter(found -> !found.isSourceRunning()).isPresent()) {
             if (switches && !dryRun.isOn() && phase.get() != MovePhase.MOVED) {
-                return view.result(move.switchOver(timeouts(), view));
+                return end(move, view, move.switchOver(timeouts(), view));
             }
             if (phase.get() == MovePhase.MOVED) {
                 return confirmEnd(move, view, switches);
@@ -143,7 +151,7 @@ public final class MoveCommand implements Callable<Integer> {
                 switches ? RestoreCommandMessage.MOVE_ASK_SWITCH : RestoreCommandMessage.MOVE_ASK_COPY,
                 move.sourceName());
         if (switches) {
-            return view.result(move.switchOver(timeouts(), view));
+            return end(move, view, move.switchOver(timeouts(), view));
         }
         move.prepare(timeouts(), view);
         view.state();
@@ -154,13 +162,26 @@ public final class MoveCommand implements Callable<Integer> {
         if (move.phase().filter(phase -> phase != MovePhase.RETURNED).isEmpty()) {
             return confirmEnd(move, view, /* mayStop= */ true);
         }
-        view.planBack(move.mayTargetRun() && !isTargetDown ? move.laterWrites() : List.of());
+        Move.Return way =
+                isTargetDown ? Move.Return.WITHOUT_TARGET : discards ? Move.Return.DISCARDING : Move.Return.WITH_DATA;
+        view.planBack(move.canCarryData() && !isTargetDown ? move.laterWrites() : List.of(), way);
         if (dryRun.isOn()) {
             jangada.terminal().hint(CommandMessage.DRY_RUN);
             return true;
         }
         Confirmation.require(jangada, RestoreCommandMessage.MOVE_ASK_BACK);
-        return view.result(move.goBack(isTargetDown, timeouts(), view));
+        return end(move, view, move.goBack(way, isForced, timeouts(), view));
+    }
+
+    private boolean end(Move move, MoveView view, ReadinessResult readiness) {
+        boolean isBackedUp = backUp(move, view);
+        return view.result(readiness) && isBackedUp;
+    }
+
+    private boolean backUp(Move move, MoveView view) {
+        List<Problem> failures = move.backUpClusters(isTargetDown, view);
+        failures.forEach(jangada.terminal()::warn);
+        return failures.isEmpty();
     }
 
     /** GitOps may have started the stopped side again, or a lost cluster may be back. */
@@ -196,10 +217,11 @@ public final class MoveCommand implements Callable<Integer> {
                 return false;
             }
             Confirmation.require(jangada, RestoreCommandMessage.MOVE_ASK_STOP, move.stoppedSide());
-            move.stopAgain(view);
+            move.stopAgain(timeouts(), view);
         }
+        boolean isBackedUp = !mayStop || dryRun.isOn() || backUp(move, view);
         view.state();
-        return true;
+        return isBackedUp;
     }
 
     /** The options that a move remembers only once it has begun. */

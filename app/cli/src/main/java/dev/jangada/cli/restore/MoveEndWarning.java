@@ -7,7 +7,7 @@ public enum MoveEndWarning implements Warning {
     MOVE_RUNS_TWICE(Outcome.HELD_BACK),
     MOVE_RUNS_ON_WRONG_SIDE(Outcome.HELD_BACK),
     MOVE_NOT_CHECKED(Outcome.HELD_BACK),
-    /** That is what --back asks for, and the target keeps the files. */
+    /** That is what --discard-changes asks for, and the target keeps the files. */
     MOVE_BACK_LOSES(Outcome.NOTED),
     /** Only the list is missing; the target keeps the files. */
     MOVE_WRITES_UNKNOWN(Outcome.NOTED);

@@ -94,7 +94,7 @@ record MovePlanText(Terminal terminal, Move move, boolean showAll) {
     }
 
     /** Says what going back does, and which writes the source lacks. */
-    void printBack(List<LaterWrites> writes) {
+    void printBack(List<LaterWrites> writes, Move.Return way) {
         if (!move.mayTargetRun()) {
             terminal.say(
                     RestoreCommandMessage.MOVE_BACK_EARLY,
@@ -102,13 +102,21 @@ record MovePlanText(Terminal terminal, Move move, boolean showAll) {
                     move.hasBegunSwap() ? 2 : isOneCluster(move));
             return;
         }
-        terminal.say(RestoreCommandMessage.MOVE_BACK_PLAN, move.sourceName(), move.targetName(), isOneCluster(move));
-        terminal.paragraph(
-                Colour.RED,
-                terminal.text(
-                        MoveEndWarning.MOVE_BACK_LOSES,
-                        move.time(MovePhase.STARTING).orElseThrow(),
-                        isOneCluster(move)));
+        if (!move.canCarryData()) {
+            terminal.say(RestoreCommandMessage.MOVE_BACK_CONTINUES);
+        } else if (way == Move.Return.WITH_DATA) {
+            terminal.say(
+                    RestoreCommandMessage.MOVE_BACK_CARRIES, move.sourceName(), move.targetName(), isOneCluster(move));
+        } else {
+            terminal.say(
+                    RestoreCommandMessage.MOVE_BACK_PLAN, move.sourceName(), move.targetName(), isOneCluster(move));
+            terminal.paragraph(
+                    Colour.RED,
+                    terminal.text(
+                            MoveEndWarning.MOVE_BACK_LOSES,
+                            move.time(MovePhase.STARTING).orElseThrow(),
+                            isOneCluster(move)));
+        }
         for (LaterWrites volume : writes) {
             terminal.paragraph("  "
                     + volume.files()

@@ -67,10 +67,10 @@ final class MoveView implements MoveListener {
         }
     }
 
-    void planBack(List<LaterWrites> writes) {
+    void planBack(List<LaterWrites> writes, Move.Return way) {
         json.addWrites(writes);
         if (!options.isJson()) {
-            new MovePlanText(terminal, move, options.showsAll()).printBack(writes);
+            new MovePlanText(terminal, move, options.showsAll()).printBack(writes, way);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.jangada.cli.restore;
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.DryRunOption;
 import dev.jangada.cli.common.Jangada;
+import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.restore.RestoreFolder;
 import dev.jangada.restore.RestoreReport;
@@ -45,16 +46,17 @@ final class RestoreResumeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         restore.requireNoOptions("resume");
-        RestoreFolder folder = RestoreRun.restores(jangada).open(id);
+        RestoreFolder folder = RestoreRun.find(jangada, repository.cluster(jangada), id, apply.cluster());
+        Optional<SourceName.Live> to = RestoreRun.cluster(jangada, folder, apply.cluster());
         folder.repositoryCopy().ifPresent(copy -> repository.access().preferCopy(jangada, copy));
         RestoreReport before = RestoreReport.of(folder);
         if (RestoreState.of(before) == RestoreState.DONE) {
             try (RestoreOutput output = apply.output.open(jangada, FollowUpCommand.of(jangada, repository.access()))) {
-                output.report(before, Optional.empty(), RestoreRun.readiness(jangada, before, apply.cluster()));
+                output.report(before, Optional.empty(), RestoreRun.readiness(jangada, before, to));
             }
             return ExitCode.DONE.code();
         }
-        try (RestoreRun run = RestoreRun.open(jangada, before.plan(), apply.cluster(), repository, () -> folder)) {
+        try (RestoreRun run = RestoreRun.open(jangada, before.plan(), to, repository, () -> folder)) {
             if (dryRun.isOn()) {
                 return run.show(apply.output);
             }

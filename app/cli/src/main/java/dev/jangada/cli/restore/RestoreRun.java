@@ -18,6 +18,7 @@ import dev.jangada.operations.restore.PlannedRestore;
 import dev.jangada.operations.restore.ReadinessResult;
 import dev.jangada.operations.restore.RestoreDraft;
 import dev.jangada.operations.restore.RestoreTransform;
+import dev.jangada.operations.restore.SharedRestores;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceOpener;
 import dev.jangada.problem.ExitCode;
@@ -51,6 +52,20 @@ record RestoreRun(
     /** The restores of this user on this machine. */
     static Restores restores(Jangada jangada) {
         return jangada.globals().cluster().restores();
+    }
+
+    /** A restore to resume or undo, which may be from another machine. */
+    static RestoreFolder find(Jangada jangada, Cluster cluster, String id, Optional<SourceName.Live> to) {
+        return new SharedRestores(cluster).open(id, named(jangada, to));
+    }
+
+    /** The cluster of a restore, unless its plan has the right name for it. */
+    static Optional<SourceName.Live> cluster(Jangada jangada, RestoreFolder folder, Optional<SourceName.Live> to) {
+        return named(jangada, to).or(() -> SharedRestores.targetOf(folder));
+    }
+
+    private static Optional<SourceName.Live> named(Jangada jangada, Optional<SourceName.Live> to) {
+        return to.or(() -> jangada.globals().namedContext().map(SourceName.Live::new));
     }
 
     /**
@@ -136,7 +151,7 @@ record RestoreRun(
                 cluster.sources(),
                 restores(jangada),
                 done,
-                target(jangada, header, options.cluster()),
+                target(jangada, header, cluster(jangada, done, options.cluster())),
                 options.force,
                 restores(jangada)::create);
         return new RestoreRun(jangada, cluster, planned, List.of(), FollowUpCommand.of(jangada, repository));
@@ -145,7 +160,7 @@ record RestoreRun(
     /** Plans to start what a restore has left stopped; empty if there is nothing to start. */
     static Optional<RestoreRun> start(
             Jangada jangada, RestoreFolder done, Optional<SourceName.Live> to, boolean force) {
-        SourceName.Live target = target(jangada, Plan.open(done.plan()).header(), to);
+        SourceName.Live target = target(jangada, Plan.open(done.plan()).header(), cluster(jangada, done, to));
         return PlannedRestore.start(
                         jangada.globals().cluster().sources(),
                         restores(jangada),
@@ -185,7 +200,7 @@ record RestoreRun(
         if (header.target().server().isEmpty()) {
             throw PlannedRestore.plannedOnly(header);
         }
-        return to.or(() -> jangada.globals().namedContext().map(SourceName.Live::new))
+        return named(jangada, to)
                 .orElseGet(() -> new SourceName.Live(header.target().context()));
     }
 

@@ -18,7 +18,7 @@ final class RestoreStartCommand extends EarlierRestoreCommand {
 
     @Override
     public Integer call() throws IOException {
-        RestoreFolder done = earlier("start");
+        RestoreFolder done = earlier("start", jangada.globals().cluster());
         Optional<RestoreRun> planned = RestoreRun.start(jangada, done, apply.cluster(), apply.force);
         if (planned.isEmpty()) {
             jangada.terminal().note(ApplyMessage.NOTHING_TO_START, id);

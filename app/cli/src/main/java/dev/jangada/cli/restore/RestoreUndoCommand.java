@@ -24,7 +24,7 @@ final class RestoreUndoCommand extends EarlierRestoreCommand {
 
     @Override
     public Integer call() throws IOException {
-        RestoreFolder done = earlier("undo");
+        RestoreFolder done = earlier("undo", repository.cluster(jangada));
         done.repositoryCopy().ifPresent(copy -> repository.preferCopy(jangada, copy));
         try (RestoreRun undo = RestoreRun.undo(jangada, done, apply, repository)) {
             int code = finish(undo);

@@ -15,6 +15,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +28,7 @@ public final class JournalFolders {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
     private static final String REMOVED = ".removed-";
+    private static final String INCOMING = ".incoming-";
 
     private final Path directory;
 
@@ -68,6 +71,32 @@ public final class JournalFolders {
         }
     }
 
+    /** Whether a text has the form of the IDs that {@link #create} gives. */
+    public static boolean isId(String text) {
+        return text.matches("\\d{8}-\\d{6}-\\d{3,9}");
+    }
+
+    /**
+     * Creates the folder of an operation that has begun elsewhere, in place of an older one. It appears only when it is complete.
+     *
+     * @param writer fills a temporary folder
+     * @throws Problem if a process is running the operation, or the folder cannot be written
+     */
+    public void replace(String id, Consumer<JournalFolder> writer) {
+        Path incoming = directory.resolve(INCOMING + UUID.randomUUID());
+        try {
+            try {
+                writer.accept(new JournalFolder(PrivateFiles.createDirectories(incoming)));
+                find(id).ifPresent(this::remove);
+                Files.move(incoming, directory.resolve(id));
+            } finally {
+                Directories.delete(incoming);
+            }
+        } catch (IOException e) {
+            throw JournalFolder.cannotWrite(directory, e);
+        }
+    }
+
     /** Finds an operation by its {@link JournalFolder#id()}. */
     public Optional<JournalFolder> find(String id) {
         Path folder = directory.resolve(id).normalize();
@@ -86,7 +115,8 @@ public final class JournalFolders {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.filter(entry -> Files.isDirectory(entry) && !isRemoved(entry))
+            return entries.filter(entry -> Files.isDirectory(entry)
+                            && !entry.getFileName().toString().startsWith("."))
                     .sorted()
                     .map(JournalFolder::new)
                     .toList();

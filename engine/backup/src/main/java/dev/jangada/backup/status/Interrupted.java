@@ -1,4 +1,4 @@
 package dev.jangada.backup.status;
 
-/** Work on this machine that has begun to change a cluster, has not ended, and is not running. */
+/** Work that has begun to change a cluster, has not ended, and is not running. */
 public sealed interface Interrupted permits InterruptedRestore, InterruptedMove {}

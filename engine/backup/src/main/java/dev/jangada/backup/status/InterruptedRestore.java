@@ -3,7 +3,7 @@ package dev.jangada.backup.status;
 import java.time.Instant;
 
 /**
- * A restore on this machine that has begun, has not ended, and is not running.
+ * A restore that has begun, has not ended, and is not running.
  *
  * @param source its source, as the user wrote it
  * @param clusterUid the UID of its target; empty if the user could not read it

@@ -109,6 +109,7 @@ final class StatusCheck {
             Future<Optional<MissingObjects>> missing =
                     api.thenCompose(seen -> backups.thenCompose(stored -> compare(seen, stored)));
             Future<List<String>> claims = api.thenCompose(this::claimsLeftOut);
+            var _ = result(api.thenCompose(seen -> fetchOperations(seen, backups)));
             ClusterStatus status = status(
                     result(api),
                     result(etcd),
@@ -160,6 +161,29 @@ final class StatusCheck {
         });
         Duration limit = REPOSITORY_TIMEOUT.plus(order.limit());
         return time.within(limit, status, () -> Optional.of(BackupStatus.unreadable(late(limit), now)));
+    }
+
+    /** Returns whether that has worked. Other findings report an API server or a repository that fails. */
+    private CompletableFuture<Boolean> fetchOperations(ApiProbe api, CompletableFuture<?> backups) {
+        if (api.status().filter(seen -> seen.down().isEmpty()).isEmpty()
+                || order.backups().isEmpty()
+                || !cluster.isDone()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return inTime(
+                timeLeft(),
+                () -> {
+                    try {
+                        cluster.join()
+                                .fetchOperations()
+                                .accept(() -> backups.thenApply(_ -> Optional.ofNullable(repository.getNow(null)))
+                                        .join());
+                        return true;
+                    } catch (Problem unreadable) {
+                        return false;
+                    }
+                },
+                _ -> false);
     }
 
     /** The PVCs that no volume backup is set up for. If their exclusions cannot be read in time, all count. */

@@ -92,13 +92,15 @@ public record StatusRequest(
      * @param claimsLeftOut lists the bound PVCs, as {@code NAMESPACE/NAME}, that nothing excludes; empty if the settings have decided on volume backups
      * @param clientCertificateEnds the expiry of the kubeconfig's client certificate, if it has one
      * @param replacedServer the server in the kubeconfig, if it does not respond and the source is connected to another one
+     * @param fetchOperations adds the restores and moves of other machines to those of this one; it gets the repository
      */
     public record Api(
             ObjectSource source,
             Function<ResourceKind, Set<NamespacedName>> names,
             Optional<Supplier<List<String>>> claimsLeftOut,
             Optional<Instant> clientCertificateEnds,
-            Optional<String> replacedServer) {}
+            Optional<String> replacedServer,
+            Consumer<Supplier<Optional<Repository>>> fetchOperations) {}
 
     /** Provides the repository, which it opens or has open. */
     @FunctionalInterface

@@ -76,7 +76,8 @@ class ClusterStatusTest {
                 kind -> ObjectNames.of(live, kind),
                 Optional.empty(),
                 live.clientCertificateEnds(),
-                live.replacedServer());
+                live.replacedServer(),
+                _ -> {});
     }
 
     private static void node(ControlPlane cluster, String name, String ready) throws Exception {

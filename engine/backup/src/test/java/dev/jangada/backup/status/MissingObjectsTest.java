@@ -89,7 +89,7 @@ class MissingObjectsTest {
                 new StatusRequest(
                         "production",
                         Optional.of(() -> new StatusRequest.Api(
-                                live, names, Optional.empty(), Optional.empty(), Optional.empty())),
+                                live, names, Optional.empty(), Optional.empty(), Optional.empty(), _ -> {})),
                         Optional.empty(),
                         Optional.of(reader -> reader.accept(repository)),
                         Optional.empty(),

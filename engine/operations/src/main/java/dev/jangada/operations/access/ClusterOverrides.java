@@ -33,6 +33,11 @@ public record ClusterOverrides(
         namespaces = List.copyOf(namespaces);
     }
 
+    public ClusterOverrides withAllNamespaces() {
+        return new ClusterOverrides(
+                kubeconfig, context, List.of(), encryptionConfig, etcdPrefix, etcdForce, contextNamespace, tokenFile);
+    }
+
     /** Nothing but a kubeconfig is passed. */
     public static ClusterOverrides ofKubeconfig(Optional<Path> kubeconfig) {
         return new ClusterOverrides(

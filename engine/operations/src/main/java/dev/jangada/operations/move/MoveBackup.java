@@ -10,10 +10,7 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
-import dev.jangada.restore.PlanEntry;
-import dev.jangada.restore.Reason;
 import dev.jangada.restore.StoredData;
-import dev.jangada.restore.VolumeBackups;
 import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeName;
@@ -30,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param volumes by their PVCs
  */
-record MoveBackup(Backup backup, Map<ObjectKey, StoredData> volumes) implements VolumeBackups {
+record MoveBackup(Backup backup, Map<ObjectKey, StoredData> volumes) implements MovedVolumes {
 
     /**
      * Backs up the objects and volumes of the namespaces that a cluster selects.
@@ -84,21 +81,5 @@ record MoveBackup(Backup backup, Map<ObjectKey, StoredData> volumes) implements 
                 throw new Problem(ExitCode.FAILED, MoveMessage.MOVE_STILL_WRITTEN, pvc.path());
             }
         });
-    }
-
-    @Override
-    public Optional<StoredData> find(ObjectKey pvc) {
-        return Optional.ofNullable(volumes.get(pvc));
-    }
-
-    @Override
-    public List<Reason> notes(List<PlanEntry> entries) {
-        return List.of();
-    }
-
-    /** The plan of the move has checked the hosts. */
-    @Override
-    public Optional<Reason> obstacle() {
-        return Optional.empty();
     }
 }

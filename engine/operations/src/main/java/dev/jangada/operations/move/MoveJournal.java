@@ -12,7 +12,10 @@ import dev.jangada.operations.move.progress.MovePhase;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.restore.PlanHeader.ClusterIdentity;
+import dev.jangada.restore.RestoredKinds;
+import dev.jangada.restore.StoredData;
 import dev.jangada.volumes.restore.WrittenVolumes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -31,6 +34,7 @@ final class MoveJournal implements WrittenVolumes {
     private static final int FORMAT_VERSION = 1;
 
     private final JournalFolder folder;
+    private final Runnable checkpoint;
     private final Map<String, Write> writes = new ConcurrentHashMap<>();
     private final Map<MovePhase, Instant> times = new EnumMap<>(MovePhase.class);
     private final Map<String, ClusterIdentity> clusters = new HashMap<>();
@@ -41,9 +45,24 @@ final class MoveJournal implements WrittenVolumes {
     private Optional<ObjectNode> replacing = Optional.empty();
     private MovePhase phase = MovePhase.COPYING;
     private boolean mayTargetRun;
+    private boolean carries;
+    private Optional<Carried> carried = Optional.empty();
+    private boolean needsBackups;
+    private Optional<Duration> downtime = Optional.empty();
 
-    /** @throws Problem if it cannot be read, or is from a later release */
-    MoveJournal(JournalFolder folder) {
+    /**
+     * The last backup of the target, whose data the source gets when the move goes back.
+     *
+     * @param backup as a source
+     */
+    record Carried(String backup, Map<ObjectKey, StoredData> volumes) implements MovedVolumes {}
+
+    /**
+     * @param checkpoint follows each line, so that other machines see it too
+     * @throws Problem if it cannot be read, or is from a later release
+     */
+    MoveJournal(JournalFolder folder, Runnable checkpoint) {
+        this.checkpoint = checkpoint;
         this.folder = folder;
         Journal.read(folder.journal(), line -> add(line.document()));
     }
@@ -51,7 +70,7 @@ final class MoveJournal implements WrittenVolumes {
     /** The newest move of any of some namespaces. */
     static Optional<MoveJournal> newest(JournalFolders moves, List<String> namespaces) {
         return moves.list().reversed().stream()
-                .map(MoveJournal::new)
+                .map(folder -> new MoveJournal(folder, () -> {}))
                 .filter(journal -> journal.request
                         .filter(found -> !Collections.disjoint(found.namespaces(), namespaces))
                         .isPresent())
@@ -83,6 +102,21 @@ final class MoveJournal implements WrittenVolumes {
                             .filter(each -> each.getValue().isTextual())
                             .collect(Collectors.toMap(
                                     Map.Entry::getKey, each -> each.getValue().asText()))));
+        } else if (line.has("carries")) {
+            carries = line.path("carries").asBoolean();
+            carried = Optional.ofNullable(line.get("backup"))
+                    .map(backup -> new Carried(
+                            backup.asText(),
+                            line.path("volumes")
+                                    .valueStream()
+                                    .collect(Collectors.toMap(
+                                            each -> new ObjectKey(
+                                                    RestoredKinds.PVC,
+                                                    each.path("namespace").asText(),
+                                                    each.path("name").asText()),
+                                            StoredData::of))));
+        } else if (line.has("backedUp")) {
+            needsBackups = false;
         } else if (line.has("volume")) {
             writes.put(
                     line.path("volume").asText(),
@@ -92,7 +126,14 @@ final class MoveJournal implements WrittenVolumes {
         }
         MovePhase.of(line).ifPresent(next -> {
             phase = next;
-            times.put(next, Instant.parse(line.path("time").asText()));
+            Instant time = Instant.parse(line.path("time").asText());
+            times.put(next, time);
+            if (next == MovePhase.SWITCHING) {
+                downtime = Optional.empty();
+            } else if (next == MovePhase.MOVED && downtime.isEmpty()) {
+                downtime = time(MovePhase.SWITCHING).map(stopped -> Duration.between(stopped, time));
+            }
+            needsBackups = mayTargetRun && (next == MovePhase.MOVED || next == MovePhase.RETURNED);
             mayTargetRun = next == MovePhase.STARTING || (mayTargetRun && next != MovePhase.RETURNED);
         });
     }
@@ -102,6 +143,11 @@ final class MoveJournal implements WrittenVolumes {
             journal.appendAndSync(line);
         }
         add(line);
+        checkpoint();
+    }
+
+    void checkpoint() {
+        checkpoint.run();
     }
 
     /** Records the request, with the PVCs whose data the user leaves behind, and the clusters that it means. */
@@ -156,6 +202,41 @@ final class MoveJournal implements WrittenVolumes {
     /** The classes by the names of the claim templates, if the move has changed those of a StatefulSet. */
     Optional<Map<String, String>> formerClasses(ObjectKey set) {
         return Optional.ofNullable(formerClasses.get(set.path()));
+    }
+
+    /** Records whether the source has yet to get the data that the target has written. */
+    void carry(boolean isLeft) {
+        append(Json.object().put("carries", isLeft));
+    }
+
+    /** Records the backup that has this data. */
+    void carry(String backup, Map<ObjectKey, StoredData> volumes) {
+        ObjectNode line = Json.object().put("carries", true).put("backup", backup);
+        volumes.forEach((pvc, files) -> line.withArrayProperty("volumes")
+                .add(files.toJson().put("namespace", pvc.namespace()).put("name", pvc.name())));
+        append(line);
+    }
+
+    boolean carries() {
+        return carries;
+    }
+
+    Optional<Carried> carried() {
+        return carried;
+    }
+
+    /** Whether the application has changed its place since the clusters were last backed up. */
+    boolean needsBackups() {
+        return needsBackups;
+    }
+
+    void endBackups() {
+        append(Json.object().put("backedUp", true));
+    }
+
+    /** The time from stopping the source until the target was first ready; empty unless the application has moved. */
+    Optional<Duration> downtime() {
+        return downtime.filter(_ -> phase == MovePhase.MOVED);
     }
 
     void enter(MovePhase next, Instant now) {

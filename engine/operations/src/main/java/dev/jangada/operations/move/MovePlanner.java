@@ -23,6 +23,7 @@ import dev.jangada.restore.consequence.Consequence;
 import dev.jangada.restore.consequence.ConsequenceType;
 import dev.jangada.restore.consequence.Handling;
 import dev.jangada.restore.data.Application;
+import dev.jangada.restore.data.ClaimTemplates;
 import dev.jangada.restore.data.DataMarks;
 import dev.jangada.restore.data.Operators;
 import dev.jangada.restore.plan.OverwritePlanner;
@@ -92,6 +93,7 @@ final class MovePlanner {
             }
             if (sides.isOneCluster()) {
                 checkUnbound(application);
+                checkTemplates(source, workloads);
             }
             var analyzer = new OverwritePlanner(source, sides.key());
             List<Consequence> ofStopping = workloads.stream()
@@ -190,6 +192,16 @@ final class MovePlanner {
                 holdBack(LocalizedMessage.of(
                         MoveWarning.MOVE_PVC_NOT_BOUND, pvc.key().path(), storageClass));
             }
+        }
+    }
+
+    private void checkTemplates(LiveSource source, List<KubeObject> workloads) {
+        Map<String, String> classes = request.mappings().of(MappingType.STORAGE_CLASS);
+        for (KubeObject workload : workloads) {
+            ClaimTemplates.withClasses(workload, (_, old) -> classes.getOrDefault(old, old))
+                    .filter(changed -> !new ClaimTemplates(source).isAdmitted(changed))
+                    .ifPresent(_ -> holdBack(LocalizedMessage.of(
+                            MoveWarning.MOVE_TEMPLATES_STAY, workload.key().path())));
         }
     }
 

@@ -13,13 +13,13 @@ public enum MoveWarning implements Warning {
     MOVE_COPY_ACTS(Outcome.HELD_BACK),
     MOVE_SAME_DNS_OWNER(Outcome.HELD_BACK),
     MOVE_WRITES_NOT_SAVED(Outcome.HELD_BACK),
+    MOVE_DATA_NOT_CARRIED(Outcome.HELD_BACK),
+    MOVE_NOT_BACKED_UP(Outcome.HELD_BACK),
+    MOVE_TEMPLATES_STAY(Outcome.HELD_BACK),
     MOVE_OVERWRITES_WRITES(Outcome.PUT_RIGHT),
     MOVE_ADDRESS_FOLLOWS(Outcome.PUT_RIGHT),
     MOVE_FINISHES_FIRST(Outcome.PUT_RIGHT),
-    MOVE_CLASS_CHANGES(Outcome.PUT_RIGHT),
-
-    /** Every volume that exists moves, and a later one gets the class that its manifest asks for. */
-    MOVE_TEMPLATES_STAY(Outcome.NOTED);
+    MOVE_CLASS_CHANGES(Outcome.PUT_RIGHT);
 
     private final Outcome outcome;
 

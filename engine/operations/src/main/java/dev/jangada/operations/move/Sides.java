@@ -53,7 +53,7 @@ record Sides(MoveRequest request, Cluster source, Cluster target, Optional<MoveJ
     }
 
     FingerprintKey key() {
-        return target.restores().key();
+        return journal.map(found -> target.restores().key(found.folder())).orElseGet(target.restores()::key);
     }
 
     LiveSource openSource() {
@@ -86,7 +86,7 @@ record Sides(MoveRequest request, Cluster source, Cluster target, Optional<MoveJ
     }
 
     /** After the swap has begun, the PVCs no longer show which of them move. Going back must not depend on the new class either. */
-    private Set<ObjectKey> movedPvcs(LiveSource live) {
+    Set<ObjectKey> movedPvcs(LiveSource live) {
         Optional<Steps> steps = journal.map(found -> new Steps(found.folder()));
         Optional<RestoreFolder> swap = steps.flatMap(found -> found.last(Steps.Kind.SWAP));
         if (swap.isEmpty()

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Applies the restores of one move to its target.
+ * Applies the restores of one move. When it takes data back, source and target change places.
  *
  * @param repository that of the source
  */
@@ -57,7 +57,7 @@ record StepRestores(
 
     private List<RestoreReport.Failure> apply(PlannedRestore restore) {
         return ApplyRestore.of(target, restore, /* isRehearsal= */ false)
-                .runAsStep(repository, journal, volumeTimeout, listener.restore())
+                .runAsStep(repository, journal, volumeTimeout, listener.restore(), journal::checkpoint)
                 .failures();
     }
 

@@ -24,6 +24,7 @@ record Steps(JournalFolder move) {
         OBJECTS("objects"),
         VOLUMES("volumes"),
         SWAP("swap"),
+        RETURN("return"),
         UNDO("undo");
 
         private final String code;
@@ -54,6 +55,10 @@ record Steps(JournalFolder move) {
 
     Optional<RestoreFolder> last(Kind kind) {
         return begun(kind).reversed().stream().findFirst();
+    }
+
+    boolean hasBegunSwap() {
+        return last(Kind.SWAP).isPresent();
     }
 
     /** Whether PVCs still wait for the data of a restore. */

@@ -144,7 +144,9 @@ final class Proposer {
                     plan.steps(), List.of(LocalizedMessage.of(RecoveryMessage.INSTALL_FIRST, setup)), List.of());
         }
         RecoveryPlan compared = sources.snapshots().withComparison(plan, hosts);
-        return sources.withVolumes(compared, hosts, request);
+        RecoveryPlan whole = sources.withVolumes(compared, hosts, request);
+        return source.map(chosen -> new MovedApplications(cluster).check(whole, chosen, request.isForced()))
+                .orElse(whole);
     }
 
     /** The facts that a diagnosis has read, unless they are too old. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param allowsUnsupportedVersion whether the data of an etcd version outside the supported range may be rewritten
  * @param rejoin the only host whose member is added to the running cluster again; empty for all that are lost
  * @param restoresVolumes whether the volumes that the nodes have lost get the data of the backup
- * @param isForced whether volumes get data that is known to be bad, or may not fit
+ * @param isForced whether volumes get data that is known to be bad, or may not fit, and whether applications start that have moved away
  */
 public record RecoverRequest(
         Optional<String> from,

@@ -6,6 +6,8 @@ import dev.jangada.recovery.plan.ProcedureWarning;
 public enum RecoveryWarning implements ProcedureWarning {
     BAD_VOLUME_DATA(Handling.REFUSED),
     VOLUMES_MAY_NOT_FIT(Handling.REFUSED),
+    MOVED_AWAY(Handling.REFUSED),
+    MOVED_AND_STARTED(Handling.UNDONE),
     STORAGE_ON_HOSTS(Handling.UNDONE),
     VOLUME_NEEDS_DIRECTORY(Handling.UNDONE),
     HOOKS_NOT_RUN(Handling.UNDONE),

@@ -180,13 +180,18 @@ public final class ApplyRestore {
     /** Deletes a plan without writes. An undo of an interrupted restore is recorded instead, so that status no longer reports that one. */
     public void endWithoutWrites() {
         if (restore.restores().undoesUnfinished(restore.plan())) {
-            var _ = restore.apply(
-                    cluster.tool(),
-                    restore.folder().id(),
-                    Duration.ZERO,
-                    new RestoreListener() {},
-                    Optional.empty(),
-                    UnaryOperator::identity);
+            var _ = new SharedRestores(cluster)
+                    .run(
+                            restore,
+                            Optional.empty(),
+                            checkpoint -> restore.apply(
+                                    cluster.tool(),
+                                    restore.folder().id(),
+                                    Duration.ZERO,
+                                    new RestoreListener() {},
+                                    Optional.empty(),
+                                    UnaryOperator::identity,
+                                    checkpoint));
             new RestoreSource(cluster, restore, Optional.empty(), List.of()).settle();
         } else {
             restore.discard();
@@ -198,10 +203,15 @@ public final class ApplyRestore {
      *
      * @param repository has the volume backups; it need not be that of the cluster
      * @param written what the earlier steps have written to the volumes
+     * @param checkpoint see {@link dev.jangada.restore.JournalWriter#checkpoint}
      * @throws Problem if it cannot go on
      */
     public RestoreReport runAsStep(
-            Supplier<Repository> repository, WrittenVolumes written, Duration volumeTimeout, RestoreListener listener) {
+            Supplier<Repository> repository,
+            WrittenVolumes written,
+            Duration volumeTimeout,
+            RestoreListener listener,
+            Runnable checkpoint) {
         List<StoredData> files = DataSession.files(restore.plan());
         String id = restore.folder().id();
         try (DataSession data = files.isEmpty()
@@ -213,7 +223,8 @@ public final class ApplyRestore {
                     volumeTimeout,
                     listener,
                     Optional.ofNullable(data).map(DataSession::access),
-                    () -> EncryptedSecrets.newKey(restore.folder(), Optional.of(repository.get())));
+                    () -> EncryptedSecrets.newKey(restore.folder(), Optional.of(repository.get())),
+                    checkpoint);
         }
     }
 
@@ -278,8 +289,18 @@ public final class ApplyRestore {
         Optional<Problem> stopped = Optional.empty();
         RestoreReport report;
         try {
-            report = restore.apply(
-                    cluster.tool(), resume, volumeTimeout, listener, access, () -> encryption(repository, resume));
+            report = new SharedRestores(cluster)
+                    .run(
+                            restore,
+                            repository,
+                            checkpoint -> restore.apply(
+                                    cluster.tool(),
+                                    resume,
+                                    volumeTimeout,
+                                    listener,
+                                    access,
+                                    () -> encryption(repository, resume),
+                                    checkpoint));
             StartedDatabases.load(cluster, restore);
         } catch (Problem problem) {
             if (Interruption.caused(problem)) {

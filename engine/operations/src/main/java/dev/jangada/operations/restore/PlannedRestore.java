@@ -107,12 +107,24 @@ public record PlannedRestore(
             LiveSource target = opened.add(sources.openLive(to));
             header.requireTarget(target);
             ObjectSource source = opened.add(sources.openFor(
-                    SourceName.parse(header.source()), header.options().sourceNamespace(), target));
+                    sourceHere(header, restores, to), header.options().sourceNamespace(), target));
             header.requireSource(source);
             RestoreFolder kept = folder.get();
             return opened.handOver(
                     new PlannedRestore(restores, kept, Plan.open(kept.plan()), source, target, List.of(), List.of()));
         }
+    }
+
+    /** Another machine has other paths, and may have another name for the cluster. */
+    private static SourceName sourceHere(PlanHeader header, Restores restores, SourceName.Live to) {
+        SourceName planned = SourceName.parse(header.source());
+        if (planned instanceof SourceName.Live && header.sameCluster()) {
+            return to;
+        }
+        return header.undoes()
+                .filter(id -> planned instanceof SourceName.Dump dump && !Files.exists(dump.path()) && restores.has(id))
+                .<SourceName>map(id -> new SourceName.Dump(restores.open(id).before()))
+                .orElse(planned);
     }
 
     /**
@@ -265,6 +277,7 @@ public record PlannedRestore(
      * @param waitForVolumes how long to wait until the next volume is bound, when everything else is restored
      * @param access empty if the plan writes no volume data
      * @param encryption makes the key for the saved Secrets, if there are any
+     * @param checkpoint see {@link dev.jangada.restore.JournalWriter#checkpoint}
      * @throws Problem if it cannot go on; the journal has everything that was done until then
      * @throws java.util.concurrent.CancellationException if the thread is interrupted; the journal has everything that was done until then
      */
@@ -274,7 +287,8 @@ public record PlannedRestore(
             Duration waitForVolumes,
             RestoreListener listener,
             Optional<VolumeAccess> access,
-            Supplier<UnaryOperator<KubeObject>> encryption) {
+            Supplier<UnaryOperator<KubeObject>> encryption,
+            Runnable checkpoint) {
         LiveSource cluster = liveTarget();
         saveOverwritten(tool, resume, encryption);
         StoppedObjects.saveHeldBack(plan, folder, source);
@@ -286,10 +300,10 @@ public record PlannedRestore(
                         cluster,
                         new VersionConverter(),
                         RestoreTransform.of(plan.header().options(), source),
-                        restores.key(),
+                        restores.key(folder.state()),
                         waitForVolumes,
                         listener)
-                .run(access);
+                .run(access, checkpoint);
         return RestoreReport.of(folder);
     }
 

@@ -155,6 +155,7 @@ public final class RestoreDraft implements AutoCloseable {
         try {
             Files.deleteIfExists(folder.plan());
             Files.deleteIfExists(folder.objectsToStart());
+            Files.deleteIfExists(folder.fingerprintKey());
             Files.deleteIfExists(folder.path());
         } catch (IOException left) {
             System.getLogger(RestoreDraft.class.getName()).log(System.Logger.Level.DEBUG, folder.id(), left);

@@ -29,8 +29,18 @@ public record RestoreSource(
      * @throws dev.jangada.problem.Problem if the restore is running, or its files cannot be deleted
      */
     public static void remove(Cluster cluster, RestoreFolder folder) {
+        boolean isFetched = SharedRestores.isFetched(folder);
+        new SharedRestores(cluster).withdraw(folder);
         cluster.restores().remove(folder);
-        new SourcesInUse(cluster).end(operation(folder.id()));
+        endUses(cluster, folder.id(), isFetched);
+    }
+
+    private static void endUses(Cluster cluster, String id, boolean isFetched) {
+        if (isFetched) {
+            new SourcesInUse(cluster).endAnywhere(operation(id));
+        } else {
+            new SourcesInUse(cluster).end(operation(id));
+        }
     }
 
     /** Must precede the first change. */
@@ -54,7 +64,13 @@ public record RestoreSource(
         }
         origin.ifPresent(from -> uses.end(from.repository(), own));
         if (summary.ended().isPresent()) {
-            Restores.undoneBy(restore.plan()).forEach(undone -> uses.end(operation(undone)));
+            Restores.undoneBy(restore.plan())
+                    .forEach(undone -> endUses(
+                            cluster,
+                            undone,
+                            restore.restores().has(undone)
+                                    && SharedRestores.isFetched(
+                                            restore.restores().open(undone))));
         }
     }
 

@@ -29,6 +29,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repair.diagnosis.Observation;
 import dev.jangada.repository.Repository;
+import dev.jangada.repository.crypto.EncryptionKey;
 import dev.jangada.restore.PlanHeader;
 import java.time.Clock;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -246,7 +248,13 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                         ? Optional.of(() -> new VolumeSelection(cluster).wanted(live))
                         : Optional.empty(),
                 live.clientCertificateEnds(),
-                live.replacedServer());
+                live.replacedServer(),
+                repository -> {
+                    Supplier<EncryptionKey> key =
+                            () -> repository.get().map(Repository::key).orElseGet(cluster::repositoryKey);
+                    cluster.sharedRestores(live, key).fetchAll();
+                    Moves.shared(cluster, live, key).fetchAll();
+                });
     }
 
     /** The hosts to ask; empty if there are none. A mistake in an inventory that the settings name hides nothing else. */

@@ -53,6 +53,7 @@ import dev.jangada.restore.volumes.VolumeBinder;
 import dev.jangada.restore.volumes.VolumeState;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,25 +142,32 @@ public final class Applier {
      * @throws java.util.concurrent.CancellationException if the thread is interrupted. The journal has everything that was done until then
      */
     public void run() {
-        run(Optional.empty());
+        run(Optional.empty(), () -> {});
     }
 
     /**
      * Applies a plan that may write volume data, as {@link #run()}.
      *
      * @param access reads and writes the files; required if the plan writes any
+     * @param checkpoint see {@link JournalWriter#checkpoint}
      */
-    public void run(Optional<VolumeAccess> access) {
+    public void run(Optional<VolumeAccess> access, Runnable checkpoint) {
         requireApplicable();
         var throttle = new Throttle();
         var requests = new Requests(target.client(), throttle);
-        try (FileChannel _ = folder.state().lock();
-                var leases = VolumeLeases.acquire(plan, folder, key, target, requests, listener);
-                JournalWriter journal = JournalWriter.begin(folder.journal(), target::now, listener);
-                var volumes = new VolumeBinder(target, requests, throttle, listener::onWait, volumeTimeout)) {
-            var data = new DataRun(folder.id(), target, requests, leases, access, journal, listener, volumeTimeout);
-            new Run(journal, objectApplier(journal, requests), throttle, volumes, data).run();
-            journal.writeEnd();
+        try (FileChannel _ = folder.state().lock()) {
+            // A restore that another machine has continued must not get another line here.
+            if (Files.exists(folder.journal())) {
+                checkpoint.run();
+            }
+            try (var leases = VolumeLeases.acquire(plan, folder, key, target, requests, listener);
+                    JournalWriter journal = JournalWriter.begin(folder.journal(), target::now, listener, checkpoint);
+                    var volumes = new VolumeBinder(target, requests, throttle, listener::onWait, volumeTimeout)) {
+                journal.checkpoint();
+                var data = new DataRun(folder.id(), target, requests, leases, access, journal, listener, volumeTimeout);
+                new Run(journal, objectApplier(journal, requests), throttle, volumes, data).run();
+                journal.writeEnd();
+            }
         } catch (IOException e) {
             throw JournalFolder.cannotWrite(folder.path(), e);
         }

@@ -200,14 +200,14 @@ public final class Application {
 
     /** Stops all workloads as {@code --stopped} does, without waiting for their Pods. */
     public void stop() {
-        write(() -> stopper.stop(
+        DataFailure.run(() -> stopper.stop(
                 Stream.concat(autoscalers().stream(), workloads().stream()).toList(), _ -> {}));
     }
 
     /** Waits until all Pods are gone, and returns what {@link #running runs} if a workload is started again or the time is over. */
     public Optional<KubeObject> awaitStopped() {
         List<KubeObject> workloads = workloads();
-        write(() -> {
+        DataFailure.run(() -> {
             // A CronJob may have created one more Job before it was suspended.
             stopper.stop(
                     workloads.stream()
@@ -222,7 +222,7 @@ public final class Application {
     /** Starts those of some workloads that are stopped, and the autoscalers, unless they wait for a restore. Services get their addresses back. */
     public void start(Collection<ObjectKey> workloads) {
         list(RestoredKinds.SERVICE).forEach(service -> update(service.key(), FixedAddresses::claim));
-        write(() -> Stream.concat(workloads.stream(), allAutoscalers().map(KubeObject::key))
+        DataFailure.run(() -> Stream.concat(workloads.stream(), allAutoscalers().map(KubeObject::key))
                 .forEach(workload -> stopper.start(
                         workload,
                         tree -> DataMarks.annotation(tree, DataMarks.STOPPED_FOR)
@@ -266,6 +266,16 @@ public final class Application {
         return claimed;
     }
 
+    /** Changes the annotations of the Namespace objects. */
+    public void annotateNamespaces(Consumer<ObjectNode> change) {
+        namespaces.forEach(name -> update(new ObjectKey(RestoredKinds.NAMESPACE, "", name), tree -> {
+            change.accept(DataMarks.annotations(tree));
+            if (DataMarks.annotations(tree).isEmpty()) {
+                tree.withObjectProperty("metadata").remove("annotations");
+            }
+        }));
+    }
+
     /** Makes all Services give up their fixed addresses. */
     public void withdrawAddresses() {
         addresses().keySet().forEach(service -> update(service, FixedAddresses::withdraw));
@@ -286,18 +296,11 @@ public final class Application {
     }
 
     private void updateStatus(ObjectKey object, Consumer<ObjectNode> change) {
-        write(() -> objects.updateStatus(object, change));
+        DataFailure.run(() -> objects.updateStatus(object, change));
     }
 
     private void update(ObjectKey object, Consumer<ObjectNode> change) {
-        write(() -> objects.updateKeepingManagers(object, change));
-    }
-
-    private static void write(Runnable writes) {
-        var _ = DataFailure.asProblem(() -> {
-            writes.run();
-            return true;
-        });
+        DataFailure.run(() -> objects.updateKeepingManagers(object, change));
     }
 
     private Stream<KubeObject> list(GroupKind kind) {

@@ -55,13 +55,12 @@ public final class ClaimTemplates {
      */
     public void replace(ObjectNode set) {
         KubeObject wanted = KubeObject.of(set);
-        var _ = DataFailure.asProblem(() -> {
+        DataFailure.run(() -> {
             objects.find(wanted.key())
                     .filter(live -> live.uid().equals(wanted.uid()))
                     .ifPresent(old -> objects.deleteAlone(old, DataRun.DELETION_TIMEOUT));
-            String uid = objects.create(manifest(set));
+            var _ = objects.create(manifest(set));
             objects.setManagers(wanted.key(), set.at("/metadata/managedFields"));
-            return uid;
         });
     }
 

@@ -42,6 +42,14 @@ final class DataFailure extends RuntimeException {
         }
     }
 
+    /** As {@link #asProblem}, without a result. */
+    static void run(Runnable work) {
+        var _ = asProblem(() -> {
+            work.run();
+            return true;
+        });
+    }
+
     /** Calls the {@link VolumeAccess}, whose problems concern only the volumes in question. */
     static <T> T ofAccess(Supplier<T> work) {
         try {

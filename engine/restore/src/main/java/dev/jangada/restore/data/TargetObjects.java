@@ -279,7 +279,7 @@ final class TargetObjects {
             ObjectSource source, GroupKind kind, String namespace, LabelSelector labels, Predicate<KubeObject> wanted) {
         var found = new ArrayList<KubeObject>();
         Selection selection = Selection.ALL
-                .withNamespaces(List.of(Glob.of(namespace)), List.of())
+                .withNamespaces(namespace.isEmpty() ? List.of() : List.of(Glob.of(namespace)), List.of())
                 .withSelectors(labels, FieldSelector.ALL);
         source.kinds().find(kind).filter(_ -> source.coverage().covers(kind)).ifPresent(served -> {
             var _ = source.read(served, selection, object -> {

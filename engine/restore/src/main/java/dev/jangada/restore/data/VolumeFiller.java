@@ -148,6 +148,10 @@ public final class VolumeFiller {
      * data is written now, because workloads must not be restored before their PVCs exist.
      */
     public void hold() {
+        if (!added.isEmpty()) {
+            // Their namespace may not have existed at the last one.
+            run.journal.checkpoint();
+        }
         Map<Boolean, List<Group>> groups = groups().stream()
                 .collect(Collectors.partitioningBy(group -> group.pending().isEmpty()));
         added.clear();

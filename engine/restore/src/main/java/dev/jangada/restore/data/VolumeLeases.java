@@ -5,10 +5,7 @@ import dev.jangada.concurrent.Background;
 import dev.jangada.concurrent.Backoff;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.files.journal.JournalFolders;
-import dev.jangada.kube.model.GroupKind;
-import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.KubeObject;
-import dev.jangada.kube.model.LabelSelector;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -21,18 +18,12 @@ import dev.jangada.restore.RestoreFolder;
 import dev.jangada.restore.RestoreListener;
 import dev.jangada.restore.RestoreMessage;
 import dev.jangada.restore.RestoreProgress;
-import dev.jangada.restore.RestoredKinds;
 import dev.jangada.restore.Restores;
 import dev.jangada.restore.target.Requests;
 import dev.jangada.restore.target.RestoreTarget;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -48,33 +39,20 @@ import java.util.function.Consumer;
  */
 public final class VolumeLeases implements AutoCloseable {
 
-    private static final GroupKind LEASE = new GroupKind("coordination.k8s.io", "Lease");
-
     /** Annotation with the names of the PVCs, separated by commas. */
     private static final String PVCS = "jangada.dev/pvcs";
 
-    /** Annotation with the {@link FingerprintKey#id}. The ID of a restore is unique only on its machine. */
-    private static final String MACHINE = "jangada.dev/machine";
-
-    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(5);
-
-    /** Longer than the 90 seconds after which a node ends the writes of a process that has gone silent. */
-    private static final Duration LEASE_DURATION = Duration.ofMinutes(2);
-
-    private static final DateTimeFormatter MICRO_TIME =
-            new DateTimeFormatterBuilder().appendInstant(6).toFormatter(Locale.ROOT);
-
     private final RestoreFolder folder;
     private final String machine;
-    private final TargetObjects objects;
+    private final Leases leases;
     private final String name = "jangada-restore-" + UUID.randomUUID();
     private final Set<String> namespaces = ConcurrentHashMap.newKeySet();
     private Optional<Background<Boolean>> renewal = Optional.empty();
 
-    private VolumeLeases(RestoreFolder folder, String machine, TargetObjects objects) {
+    private VolumeLeases(RestoreFolder folder, String machine, Leases leases) {
         this.machine = machine;
         this.folder = folder;
-        this.objects = objects;
+        this.leases = leases;
     }
 
     /**
@@ -90,30 +68,24 @@ public final class VolumeLeases implements AutoCloseable {
             RestoreTarget target,
             Requests requests,
             RestoreListener listener) {
-        var leases = new VolumeLeases(folder, key.id(), new TargetObjects(target, requests));
+        var leases = new Leases(new TargetObjects(target, requests));
+        var locks = new VolumeLeases(folder, key.machine(), leases);
         SortedMap<String, Set<String>> wanted = wanted(plan, folder);
         // An undo can release the reserved volumes of a namespace that is gone.
-        wanted.keySet()
-                .removeIf(namespace -> target.kind(RestoredKinds.NAMESPACE)
-                        .flatMap(kind -> target.get(kind, "", namespace))
-                        .filter(found -> !HeldPvcs.isTerminating(found))
-                        .isEmpty());
+        wanted.keySet().removeIf(namespace -> !leases.canBeIn(namespace));
         if (wanted.isEmpty()) {
-            return leases;
+            return locks;
         }
         try {
-            leases.renewal = Optional.of(Background.start(leases::renewForever));
-            wanted.forEach(leases::create);
+            locks.renewal = Optional.of(Background.start(locks::renewForever));
+            wanted.forEach(locks::create);
             wanted.forEach((namespace, pvcs) ->
-                    leases.others(namespace, pvcs).forEach(other -> leases.takeOver(other, plan, listener)));
-            return leases;
+                    locks.others(namespace, pvcs).forEach(other -> locks.takeOver(other, plan, listener)));
+            return locks;
         } catch (RuntimeException e) {
-            leases.close();
-            throw e instanceof DataFailure refused
-                    ? new Problem(
-                            ExitCode.FAILED,
-                            RestoreMessage.LEASE_REFUSED,
-                            refused.reason().toProblem(ExitCode.FAILED))
+            locks.close();
+            throw e instanceof Problem refused && refused.is(RestoreMessage.REFUSED)
+                    ? new Problem(ExitCode.FAILED, RestoreMessage.LEASE_REFUSED, refused)
                     : e;
         }
     }
@@ -136,30 +108,21 @@ public final class VolumeLeases implements AutoCloseable {
     }
 
     private ObjectKey key(String namespace) {
-        return new ObjectKey(LEASE, namespace, name);
+        return Leases.key(namespace, name);
     }
 
     private void create(String namespace, Set<String> pvcs) {
-        ObjectNode lease =
-                Json.object().put("apiVersion", "coordination.k8s.io/v1").put("kind", LEASE.kind());
-        lease.putObject("metadata").put("namespace", namespace).put("name", name);
-        DataMarks.labels(lease).put(DataMarks.RESTORE_LABEL, folder.id());
-        DataMarks.annotations(lease).put(PVCS, String.join(",", pvcs)).put(MACHINE, machine);
-        lease.putObject("spec")
-                .put("holderIdentity", folder.id())
-                .put("leaseDurationSeconds", LEASE_DURATION.toSeconds());
-        renew(lease);
+        ObjectNode lease = Leases.manifest(key(namespace), DataMarks.RESTORE_LABEL, folder.id());
+        DataMarks.annotations(lease).put(PVCS, String.join(",", pvcs)).put(Leases.MACHINE, machine);
+        Leases.hold(lease, folder.id());
         namespaces.add(namespace);
-        var _ = objects.create(lease);
+        leases.create(lease);
     }
 
     private List<KubeObject> others(String namespace, Set<String> pvcs) {
-        return TargetObjects.list(
-                objects.target().source(),
-                LEASE,
-                namespace,
-                LabelSelector.of(DataMarks.RESTORE_LABEL),
-                lease -> !lease.key().equals(key(namespace)) && !Collections.disjoint(pvcsOf(lease), pvcs));
+        return leases.list(namespace, DataMarks.RESTORE_LABEL).stream()
+                .filter(lease -> !lease.key().equals(key(namespace)) && !Collections.disjoint(pvcsOf(lease), pvcs))
+                .toList();
     }
 
     private static List<String> pvcsOf(KubeObject lease) {
@@ -168,32 +131,24 @@ public final class VolumeLeases implements AutoCloseable {
 
     private void takeOver(KubeObject lease, Plan plan, RestoreListener listener) {
         String holder = DataMarks.restoreOf(lease);
-        Duration left = hasEnded(lease, plan) ? Duration.ZERO : LEASE_DURATION.minus(age(lease));
-        if (left.isPositive()) {
-            listener.onWait(Reason.of(RestoreMessage.AWAITING_LEASE, holder, Long.toString(left.toSeconds())));
+        Consumer<Duration> onWait = left ->
+                listener.onWait(Reason.of(RestoreMessage.AWAITING_LEASE, holder, Long.toString(left.toSeconds())));
+        // One that is gone belongs to a restore that has ended since this plan was made.
+        if (!hasEnded(lease, plan) && !leases.awaitExpiry(lease, onWait)) {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    RestoreMessage.VOLUMES_BUSY,
+                    holder,
+                    lease.namespace(),
+                    String.join(", ", pvcsOf(lease)));
         }
-        Backoff.Pauses pauses = RestoreTarget.POLLING.start();
-        while (pauses.elapsed().compareTo(left) < 0) {
-            pauses.sleep();
-            // One that is gone belongs to a restore that has ended since this plan was made.
-            if (!objects.find(lease.key())
-                    .map(KubeObject::resourceVersion)
-                    .equals(Optional.of(lease.resourceVersion()))) {
-                throw new Problem(
-                        ExitCode.REFUSED,
-                        RestoreMessage.VOLUMES_BUSY,
-                        holder,
-                        lease.namespace(),
-                        String.join(", ", pvcsOf(lease)));
-            }
-        }
-        objects.requestDeletion(lease);
+        leases.delete(lease);
     }
 
     /** The lock of a restore on this machine shows whether it runs. The steps of a move have no such neighbours, but share its lock. */
     private boolean hasEnded(KubeObject lease, Plan plan) {
         String holder = DataMarks.restoreOf(lease);
-        return DataMarks.annotation(lease.tree(), MACHINE).equals(machine)
+        return DataMarks.annotation(lease.tree(), Leases.MACHINE).equals(machine)
                 && (holder.equals(folder.id())
                         || new JournalFolders(folder.path().resolve("..").normalize())
                                 .find(holder)
@@ -201,29 +156,16 @@ public final class VolumeLeases implements AutoCloseable {
                                 .orElseGet(() -> Restores.undoneBy(plan).anyMatch(holder::equals)));
     }
 
-    /** By the clock of the API server, because those of two workstations can differ. */
-    private Duration age(KubeObject lease) {
-        return lease.tree().at("/metadata/managedFields").findValuesAsText("time").stream()
-                .map(Instant::parse)
-                .max(Comparator.naturalOrder())
-                .flatMap(renewed -> objects.target().now().map(now -> Duration.between(renewed, now.time())))
-                .orElse(Duration.ZERO);
-    }
-
-    private static void renew(ObjectNode lease) {
-        lease.withObjectProperty("spec").put("renewTime", MICRO_TIME.format(Instant.now()));
-    }
-
     private boolean renewForever() {
         while (true) {
-            Backoff.sleep(RENEWAL_INTERVAL);
-            forEachLease(lease -> objects.update(lease, VolumeLeases::renew));
+            Backoff.sleep(Leases.RENEWAL_INTERVAL);
+            forEachLease(lease -> leases.update(lease, tree -> Leases.hold(tree, folder.id())));
         }
     }
 
     /** Whether another restore has taken over the PVCs of a namespace, because this one was silent for too long. */
     boolean isLost(String namespace) {
-        return namespaces.contains(namespace) && objects.find(key(namespace)).isEmpty();
+        return namespaces.contains(namespace) && leases.find(key(namespace)).isEmpty();
     }
 
     /** @throws DataFailure if the Lease of a namespace {@link #isLost} */
@@ -237,7 +179,7 @@ public final class VolumeLeases implements AutoCloseable {
     private void forEachLease(Consumer<ObjectKey> work) {
         try {
             namespaces.stream().map(this::key).forEach(work);
-        } catch (DataFailure | Problem failure) {
+        } catch (Problem failure) {
             System.getLogger(VolumeLeases.class.getName()).log(System.Logger.Level.DEBUG, "leases", failure);
         }
     }
@@ -245,7 +187,6 @@ public final class VolumeLeases implements AutoCloseable {
     @Override
     public void close() {
         renewal.ifPresent(Background::close);
-        Interruption.postponedFor(
-                () -> forEachLease(lease -> objects.find(lease).ifPresent(objects::requestDeletion)));
+        Interruption.postponedFor(() -> forEachLease(lease -> leases.find(lease).ifPresent(leases::delete)));
     }
 }

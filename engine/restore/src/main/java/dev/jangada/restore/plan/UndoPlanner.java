@@ -52,6 +52,7 @@ import dev.jangada.restore.target.RestoreTarget;
 import dev.jangada.restore.volumes.VolumeState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -121,7 +122,7 @@ public final class UndoPlanner {
         this.restore = restore;
         this.saved = saved;
         this.target = new RestoreTarget(target);
-        this.key = restores.key();
+        this.key = restores.key(restore.state());
         this.started = new StartedObjects(restores.startsOf(restore));
         this.force = force;
         this.overwrites = new OverwritePlanner(target, key);
@@ -170,7 +171,11 @@ public final class UndoPlanner {
                     .notes(List.of(Reason.of(RestoreMessage.UNDOES, restore.id())))
                     .obstacles(OverwritePlanner.obstacles(overwritten))
                     .build());
-            return ReducedPlan.keep(undo, ObjectsInUse.of(undo, saved, target, _ -> false), folder);
+            Plan reduced = ReducedPlan.keep(undo, ObjectsInUse.of(undo, saved, target, _ -> false), folder);
+            if (Files.exists(restore.fingerprintKey())) {
+                key.keepIn(folder.state());
+            }
+            return reduced;
         } catch (IOException | UncheckedIOException e) {
             throw JournalFolder.cannotWrite(folder.path(), e);
         }

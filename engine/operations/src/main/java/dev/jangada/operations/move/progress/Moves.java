@@ -5,11 +5,15 @@ import dev.jangada.backup.status.InterruptedMove;
 import dev.jangada.files.journal.Journal;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.files.journal.JournalFolders;
+import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.operations.Cluster;
+import dev.jangada.repository.crypto.EncryptionKey;
+import dev.jangada.restore.shared.SharedJournals;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The journals of the moves from one cluster. Their format is in {@code docs/design/move.md}. */
@@ -20,6 +24,11 @@ public final class Moves {
     /** Has one folder for each move. */
     public static JournalFolders folders(Cluster source) {
         return new JournalFolders(source.stateFolder().resolve("moves"));
+    }
+
+    /** Their copies in the source cluster. */
+    public static SharedJournals shared(Cluster source, LiveSource live, Supplier<EncryptionKey> key) {
+        return new SharedJournals(live, SharedJournals.Type.MOVE, folders(source), source.restores()::machine, key);
     }
 
     /** Those that may have left their application down. */

@@ -1,0 +1,86 @@
+package dev.jangada.operations.move;
+
+import dev.jangada.concurrent.Interruption;
+import dev.jangada.operations.Cluster;
+import dev.jangada.operations.backup.CreateBackup;
+import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.Problem;
+import dev.jangada.repository.Repository;
+import dev.jangada.volumes.store.VolumeRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Ends a move with ordinary backups of its clusters. Until then, a recovery of the one would lack the application or its new volumes, and a
+ * recovery of the other would start it a second time.
+ */
+record FinalBackups(MoveState state, MoveListener listener) {
+
+    /** @return why a cluster has no such backup */
+    List<Problem> create(boolean isTargetDown) {
+        Sides sides = state.sides();
+        MoveJournal journal = state.journal();
+        var failures = new ArrayList<Problem>();
+        if (journal.needsBackups()) {
+            boolean runsInTarget = journal.mayTargetRun();
+            if (runsInTarget || (!sides.isOneCluster() && !isTargetDown)) {
+                backUp(sides.target(), sides.targetName(), state::targetRepository, runsInTarget)
+                        .ifPresent(failures::add);
+            }
+            if (!runsInTarget || !sides.isOneCluster()) {
+                backUp(sides.source(), sides.sourceName(), state::repository, !runsInTarget)
+                        .ifPresent(failures::add);
+            }
+            if (failures.isEmpty()) {
+                journal.endBackups();
+            }
+        }
+        return failures;
+    }
+
+    /** @param runs whether the application runs there. The volumes of the other side have not changed since the move read them */
+    private Optional<Problem> backUp(Cluster cluster, String name, Supplier<Repository> repository, boolean runs) {
+        CreateBackup.Request request = CreateBackup.Request.DEFAULT.withVolumes(
+                runs ? CreateBackup.Volumes.AS_CONFIGURED : CreateBackup.Volumes.OMITTED);
+        try {
+            return listener.step(LocalizedMessage.of(MoveMessage.STEP_BACK_UP_CLUSTER, name), () -> {
+                try (CreateBackup backup =
+                        CreateBackup.plan(cluster.withAllNamespaces(), request, Optional.of(repository))) {
+                    backup.run(listener.backup()).volumes().ifPresent(this::requireMovedVolumes);
+                    return Optional.empty();
+                }
+            });
+        } catch (Problem failure) {
+            if (Interruption.caused(failure)) {
+                throw failure;
+            }
+            return Optional.of(new Problem(
+                    failure,
+                    ExitCode.INCOMPLETE,
+                    MoveWarning.MOVE_NOT_BACKED_UP,
+                    name,
+                    failure,
+                    state.sides().command(state.journal().mayTargetRun() ? "--switch" : "--back")));
+        }
+    }
+
+    /** The gaps of other applications are for the status to report. */
+    private void requireMovedVolumes(VolumeRun run) {
+        List<String> namespaces = state.sides().request().namespaces();
+        run.gaps().stream()
+                .filter(gap -> namespaces.contains(gap.name().namespace()))
+                .map(VolumeRun.Missing::reason)
+                .findFirst()
+                .or(run::failure)
+                .ifPresent(why -> {
+                    throw new Problem(
+                            ExitCode.FAILED,
+                            MoveMessage.MOVE_NOT_READ,
+                            state.sides().request().names(),
+                            why.localized());
+                });
+    }
+}
