@@ -2,6 +2,7 @@ package dev.jangada.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.ChildJvm;
 import dev.jangada.lab.CommandResult;
@@ -107,6 +108,11 @@ final class MoveTest {
         target.apply("shop", "{apiVersion: v1, kind: Secret, metadata: {name: registry}}");
         String tenants = ofOtherTenants();
 
+        String beforeTheMove = Json.mapper()
+                .readTree(
+                        user.run("jangada backup create --cluster old -o json").stdout())
+                .findValue("id")
+                .asText();
         user.must(page.get(0));
         String written = onTargetNode("stat -c '%i %z' " + VolumeLab.LOCAL_PATH + "/*_shop_uploads*/file-2");
         target.kubectl("label", "--namespace=shop", "service/web", "adjusted=here");
@@ -126,16 +132,31 @@ final class MoveTest {
                 .contains("configmap/second", "secret/registry", "adjusted=here", "10.77.", "shop.example.net")
                 .doesNotContain("configmap/first");
         assertThat(ofOtherTenants()).isEqualTo(tenants);
+        assertThat(user.must("jangada volumes ls uploads -n shop --from backup:latest --cluster new"))
+                .contains("late");
+        CommandResult recovery = user.run("jangada recover plan --cluster old --from backup:" + beforeTheMove);
+        assertThat(recovery.exit()).isNotZero();
+        assertThat(recovery.stdout() + recovery.stderr()).containsIgnoringWhitespaces("shop moved to the cluster new");
+        assertThat(user.must("jangada recover plan --cluster old --from backup:latest"))
+                .doesNotContain("moved to");
+
         source.kubectl("scale", "--namespace=shop", "deployment/web", "--replicas=1");
         assertThat(user.must(page.get(1))).contains("runs in both clusters", "has moved to new");
         assertThat(runs(source, "shop")).isFalse();
         after.install("class=fast,domain=example.net,config=second,replicas=2");
 
         after.uploads("echo only here >late/other");
-        String back = watchingBothSides("shop", () -> user.must(page.get(2)));
-        assertThat(back).contains("shop/uploads: 1 changed file: late/other");
+        files = after.uploads(CHECKSUM);
+        confirmed = whileWriting(
+                after,
+                () -> watchingBothSides("shop", () -> {
+                    String back = user.colleague().must(page.get(2));
+                    assertThat(back).contains("shop/uploads: 1 changed file: late/other");
+                    return back;
+                }));
         assertThat(before.uploads(CHECKSUM)).isEqualTo(files);
         assertThat(rows(before)).isGreaterThanOrEqualTo(confirmed);
+        before.install("config=second,replicas=2");
 
         assertThat(user.must(page.get(1))).contains("will be overwritten");
         assertThat(after.uploads(CHECKSUM)).isEqualTo(files);
@@ -186,23 +207,77 @@ final class MoveTest {
                     before,
                     () -> watchingBothSides("killed", () -> {
                         killAt(at, move + " --switch");
+                        Workstation colleague = colleague("killed");
                         if (at == 4) {
-                            assertThat(user.run("jangada status --cluster old").stdout())
+                            assertThat(colleague
+                                            .run("jangada status --cluster old")
+                                            .stdout())
                                     .contains("A move was interrupted");
                         }
-                        return user.must(move + (at % 2 == 0 ? " --back" : " --switch"));
+                        return colleague.must(move + (at % 2 == 0 ? " --back" : " --switch"));
                     }));
             Shop running = at % 2 == 0 ? before : before.in(target);
             assertThat(running.uploads(CHECKSUM)).isEqualTo(files);
             assertThat(rows(running)).isGreaterThanOrEqualTo(confirmed);
             if (at % 2 == 1) {
+                running.uploads("echo >newer-" + step);
+                String newer = running.uploads(CHECKSUM);
                 watchingBothSides("killed", () -> {
-                    killAt(at == 3 ? 1 : 2, move + " --back");
-                    return user.must(move + " --back");
+                    killAt(2, move + " --back");
+                    return colleague("killed").must(move + " --back" + (at == 3 ? "" : " --discard-changes"));
                 });
-                assertThat(before.uploads(CHECKSUM)).isEqualTo(files);
+                assertThat(before.uploads(CHECKSUM)).isEqualTo(at == 3 ? newer : files);
             }
         }
+    }
+
+    @Test
+    void aKilledRestoreIsFinishedOrUndoneByTheAdviceOfAnotherMachine() throws Exception {
+        Shop shop = install("taken", 40);
+        String backedUp = shop.uploads(CHECKSUM);
+        user.must("jangada backup create -n taken --cluster old");
+        for (String way : List.of("resume", "undo")) {
+            shop.uploads("for file in file-*; do echo " + way + " >>$file; done");
+            String current = shop.uploads(CHECKSUM);
+            try (ChildJvm process =
+                    user.start("jangada volumes restore uploads -n taken --from backup:@now --cluster old --yes")) {
+                process.await(
+                        () -> source.kubectl("get", "--namespace=taken", "pvc/uploads", "--output=yaml")
+                                .contains("incomplete-data"),
+                        TIMEOUT);
+                process.kill();
+            }
+
+            Workstation colleague = colleague("taken");
+            String advice = colleague
+                    .run("jangada status --cluster old")
+                    .stdout()
+                    .replaceFirst("(?s).*(jangada restore resume [^\n]+).*", "$1");
+            (way.equals("undo") ? user.colleague() : colleague)
+                    .must(advice.replace("resume", way) + " --yes --wait-for-pods 5m");
+
+            assertThat(shop.uploads(CHECKSUM)).isEqualTo(way.equals("undo") ? current : backedUp);
+            for (Workstation each : List.of(user, colleague)) {
+                assertThat(each.run("jangada status --cluster old").stdout()).doesNotContain("restore was interrupted");
+            }
+        }
+        assertThat(user.must("jangada backup list --cluster old")).doesNotContain("in use by the restore");
+        shop.install("replicas=2");
+    }
+
+    /** Another machine, for which the Leases of a killed command have expired without a wait of two minutes. */
+    private Workstation colleague(String namespace) {
+        String path = "/apis/coordination.k8s.io/v1/namespaces/" + namespace + "/leases";
+        for (VolumeLab lab : List.of(source, target)) {
+            for (JsonNode lease : lab.cluster().api().get(path).path("items")) {
+                // The server would ignore a change of the time alone.
+                lease.withObject("/metadata/managedFields/0")
+                        .put("time", "2020-01-01T00:00:00Z")
+                        .put("manager", "earlier");
+                lab.cluster().api().put(path + "/" + lease.at("/metadata/name").asText(), lease);
+            }
+        }
+        return user.colleague();
     }
 
     @Test
@@ -225,7 +300,7 @@ final class MoveTest {
         for (String next : List.of(" --back", " --switch")) {
             long confirmed = whileWriting(shop, () -> {
                 killAt(next.equals(" --back") ? 5 : 7, move + map + " --switch");
-                return user.must(move + next);
+                return colleague("local").must(move + next);
             });
             assertThat(source.awaitReady("local", Postgres.POD)).isEqualTo(next.equals(" --back") ? from : to);
             assertThat(rows(shop)).isGreaterThanOrEqualTo(confirmed);
@@ -242,7 +317,6 @@ final class MoveTest {
     @Test
     void theChartUpgradesAfterAMoveToAnotherClassAndBack() throws Exception {
         Shop shop = install("class", 2);
-        String files = shop.uploads(CHECKSUM);
         source.apply("class", """
                 apiVersion: v1
                 kind: Pod
@@ -260,8 +334,11 @@ final class MoveTest {
 
         shop.install("class=local-volume,replicas=2");
         assertThat(rows(shop)).isGreaterThanOrEqualTo(confirmed);
-        user.must(move + " --back");
+        shop.uploads("echo >newer");
+        String files = shop.uploads(CHECKSUM);
+        confirmed = whileWriting(shop, () -> user.must(move + " --back"));
         shop.install("class=local-path,replicas=1");
+        assertThat(rows(shop)).isGreaterThanOrEqualTo(confirmed);
         assertThat(shop.uploads(CHECKSUM)).isEqualTo(files);
         assertThat(source.exec("class", "boards", "cat /boards/db")).isEqualTo("kept\n");
     }
@@ -452,7 +529,7 @@ final class MoveTest {
     private void killAt(int step, String command) {
         try (ChildJvm process = user.start(command)) {
             process.await(() -> steps(process) >= step, TIMEOUT);
-            Instant end = Instant.now().plusMillis(random.nextInt(command.endsWith("--back") ? 500 : 6_000));
+            Instant end = Instant.now().plusMillis(random.nextInt(command.endsWith("--back") ? 3_000 : 6_000));
             process.await(
                     () -> steps(process) > step || Instant.now().isAfter(end) || (step == 6 && runs(target, "killed")),
                     TIMEOUT);

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** An empty home directory with an SSH key and the keys of its hosts. Commands run in a process of their own, and are printed with their output. */
@@ -33,6 +34,20 @@ final class Workstation {
         if (!passphrase.isEmpty()) {
             jangada = jangada.withEnvironment("JANGADA_PASSWORD", passphrase);
         }
+    }
+
+    private Workstation(Path home, JavaCommand jangada) {
+        this.home = home;
+        this.jangada = jangada;
+    }
+
+    /** Another machine with the same settings and keys, and an empty state directory. */
+    Workstation colleague() {
+        return new Workstation(
+                home,
+                jangada.withEnvironment(
+                        "XDG_STATE_HOME",
+                        home.resolve("state-" + UUID.randomUUID()).toString()));
     }
 
     Workstation with(String variable, String value) {

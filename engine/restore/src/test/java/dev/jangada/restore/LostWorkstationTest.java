@@ -21,6 +21,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.crypto.EncryptionKey;
 import dev.jangada.restore.apply.Applier;
 import dev.jangada.restore.data.Application;
+import dev.jangada.restore.data.DataMarks;
 import dev.jangada.restore.plan.Planner;
 import dev.jangada.restore.plan.ReplacementPlanner;
 import dev.jangada.restore.plan.UndoPlanner;
@@ -103,6 +104,15 @@ final class LostWorkstationTest extends VolumeDataTarget {
         RestoreFolder folder =
                 second.takeOver(namespace, Restoring.folder(planned.plan()).id());
         Plan next = undoes ? second.planUndo(folder, planned.source()) : Plan.open(folder.plan());
+        if (undoes
+                && mode == Mode.IF_LOST
+                && !DataMarks.incompleteSince(api.get(pvcPath(namespace))).isEmpty()) {
+            // The volume was empty, so there is nothing to return to, and no Pod may start on a part of its data.
+            assertThat(entry(next, PVC).hasReason(RestoreMessage.DATA_NOT_SAVED))
+                    .isTrue();
+            awaitRunning(namespace, 0);
+            next = Plan.open(folder.plan());
+        }
         assertThat(second.apply(next, planned.source(), namespace).failures())
                 .as(namespace)
                 .isEmpty();
@@ -280,7 +290,7 @@ final class LostWorkstationTest extends VolumeDataTarget {
     }
 
     @Test
-    void onlyTheKeyOfTheRepositoryMakesAJournalAndACopyDoesNotOutliveIt() {
+    void onlyTheKeyOfTheRepositoryMakesAJournalAndACopyDoesNotOutliveIt() throws IOException {
         post(Made.namespace("forged"));
         var first = new Workstation();
         var reader = new Workstation();
@@ -300,6 +310,20 @@ final class LostWorkstationTest extends VolumeDataTarget {
 
         reader.journals(live).fetchAll();
         assertThat(reader.restores.has(folder.id())).isTrue();
+        Files.writeString(folder.journal(), "only here");
+        var _ = cluster.kubectl(
+                        "annotate",
+                        "leases",
+                        "--all",
+                        "-n",
+                        "forged",
+                        "--overwrite",
+                        "jangada.dev/version=99",
+                        "jangada.dev/machine=other")
+                .orFail();
+        first.journals(live).fetchAll();
+        assertThat(folder.journal()).hasContent("only here");
+
         first.journals(live).end(List.of(folder));
         reader.journals(live).fetchAll();
         first.journals(live).fetchAll();

@@ -162,15 +162,14 @@ public final class MoveCommand implements Callable<Integer> {
         if (move.phase().filter(phase -> phase != MovePhase.RETURNED).isEmpty()) {
             return confirmEnd(move, view, /* mayStop= */ true);
         }
-        Move.Return way =
-                isTargetDown ? Move.Return.WITHOUT_TARGET : discards ? Move.Return.DISCARDING : Move.Return.WITH_DATA;
+        var way = new Move.Return(discards, isTargetDown, isForced);
         view.planBack(move.canCarryData() && !isTargetDown ? move.laterWrites() : List.of(), way);
         if (dryRun.isOn()) {
             jangada.terminal().hint(CommandMessage.DRY_RUN);
             return true;
         }
         Confirmation.require(jangada, RestoreCommandMessage.MOVE_ASK_BACK);
-        return end(move, view, move.goBack(way, isForced, timeouts(), view));
+        return end(move, view, move.goBack(way, timeouts(), view));
     }
 
     private boolean end(Move move, MoveView view, ReadinessResult readiness) {
@@ -194,6 +193,9 @@ public final class MoveCommand implements Callable<Integer> {
                 throw problem;
             }
             jangada.terminal().note(MoveEndWarning.MOVE_NOT_CHECKED, problem);
+            if (isTargetDown && !dryRun.isOn()) {
+                var _ = backUp(move, view);
+            }
             return false;
         }
         if (restarted.isPresent()) {
@@ -204,7 +206,7 @@ public final class MoveCommand implements Callable<Integer> {
                                 MoveEndWarning.MOVE_RUNS_ON_WRONG_SIDE,
                                 object,
                                 move.stoppedSide(),
-                                move.command(goesBack ? "--switch" : "--back"));
+                                goesBack ? move.command("--switch") : move.command("--back", "--discard-changes"));
                 return false;
             }
             jangada.terminal()

@@ -104,7 +104,7 @@ record MovePlanText(Terminal terminal, Move move, boolean showAll) {
         }
         if (!move.canCarryData()) {
             terminal.say(RestoreCommandMessage.MOVE_BACK_CONTINUES);
-        } else if (way == Move.Return.WITH_DATA) {
+        } else if (move.carriesData(way)) {
             terminal.say(
                     RestoreCommandMessage.MOVE_BACK_CARRIES, move.sourceName(), move.targetName(), isOneCluster(move));
         } else {

@@ -10,6 +10,7 @@ import dev.jangada.operations.restore.ReadinessResult;
 import dev.jangada.operations.restore.RestoreDraft;
 import dev.jangada.operations.restore.RestoreTransform;
 import dev.jangada.operations.restore.RestoreVolume;
+import dev.jangada.operations.restore.SharedRestores;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -150,7 +151,8 @@ public final class RestoreJobs {
         start(
                 folder,
                 true,
-                job -> PlannedRestore.undo(data.sources(), restores, done, SourceName.Live.CURRENT, force, () -> folder)
+                job -> PlannedRestore.undo(
+                                data.sources(), restores, upToDate(done), SourceName.Live.CURRENT, force, () -> folder)
                         .close());
         return folder.id();
     }
@@ -300,7 +302,7 @@ public final class RestoreJobs {
     }
 
     private void apply(RestoreFolder folder, RestoreJob job) {
-        Plan plan = Plan.open(folder.plan());
+        Plan plan = Plan.open(upToDate(folder).plan());
         job.expect(plan.header().writes());
         try (PlannedRestore restore =
                 PlannedRestore.open(data.sources(), restores, plan, SourceName.Live.CURRENT, () -> folder)) {
@@ -317,6 +319,11 @@ public final class RestoreJobs {
                 throw error.get();
             }
         }
+    }
+
+    /** Another machine may have continued it. */
+    private RestoreFolder upToDate(RestoreFolder folder) {
+        return new SharedRestores(data.cluster()).open(folder.id(), Optional.of(SourceName.Live.CURRENT));
     }
 
     private void requireCapacity(boolean isPlanning) {

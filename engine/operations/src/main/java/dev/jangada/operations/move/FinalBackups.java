@@ -1,13 +1,17 @@
 package dev.jangada.operations.move;
 
 import dev.jangada.concurrent.Interruption;
+import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.CreateBackup;
+import dev.jangada.operations.move.progress.MovePhase;
+import dev.jangada.operations.move.progress.MovedAway;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.store.VolumeRun;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,12 +31,10 @@ record FinalBackups(MoveState state, MoveListener listener) {
         if (journal.needsBackups()) {
             boolean runsInTarget = journal.mayTargetRun();
             if (runsInTarget || (!sides.isOneCluster() && !isTargetDown)) {
-                backUp(sides.target(), sides.targetName(), state::targetRepository, runsInTarget)
-                        .ifPresent(failures::add);
+                backUp(/* isTarget= */ true, isTargetDown).ifPresent(failures::add);
             }
             if (!runsInTarget || !sides.isOneCluster()) {
-                backUp(sides.source(), sides.sourceName(), state::repository, !runsInTarget)
-                        .ifPresent(failures::add);
+                backUp(/* isTarget= */ false, isTargetDown).ifPresent(failures::add);
             }
             if (failures.isEmpty()) {
                 journal.endBackups();
@@ -41,12 +43,20 @@ record FinalBackups(MoveState state, MoveListener listener) {
         return failures;
     }
 
-    /** @param runs whether the application runs there. The volumes of the other side have not changed since the move read them */
-    private Optional<Problem> backUp(Cluster cluster, String name, Supplier<Repository> repository, boolean runs) {
+    private Optional<Problem> backUp(boolean isTarget, boolean isTargetDown) {
+        Sides sides = state.sides();
+        Cluster cluster = isTarget ? sides.target() : sides.source();
+        String name = isTarget ? sides.targetName() : sides.sourceName();
+        Supplier<Repository> repository = isTarget ? state::targetRepository : state::repository;
+        boolean runs = isTarget == state.journal().mayTargetRun();
+        // The volumes of the other side have not changed since the move read them.
         CreateBackup.Request request = CreateBackup.Request.DEFAULT.withVolumes(
                 runs ? CreateBackup.Volumes.AS_CONFIGURED : CreateBackup.Volumes.OMITTED);
         try {
             return listener.step(LocalizedMessage.of(MoveMessage.STEP_BACK_UP_CLUSTER, name), () -> {
+                if (!sides.isOneCluster()) {
+                    mark(isTarget, runs);
+                }
                 try (CreateBackup backup =
                         CreateBackup.plan(cluster.withAllNamespaces(), request, Optional.of(repository))) {
                     backup.run(listener.backup()).volumes().ifPresent(this::requireMovedVolumes);
@@ -63,7 +73,22 @@ record FinalBackups(MoveState state, MoveListener listener) {
                     MoveWarning.MOVE_NOT_BACKED_UP,
                     name,
                     failure,
-                    state.sides().command(state.journal().mayTargetRun() ? "--switch" : "--back")));
+                    isTargetDown
+                            ? sides.command("--back", "--target-is-down")
+                            : sides.command(state.journal().mayTargetRun() ? "--switch" : "--back")));
+        }
+    }
+
+    private void mark(boolean isTarget, boolean runs) {
+        Sides sides = state.sides();
+        Instant since = state.journal()
+                .time(isTarget ? MovePhase.RETURNED : MovePhase.STARTING)
+                .orElse(Instant.MIN);
+        String other = isTarget ? sides.sourceName() : sides.targetName();
+        try (LiveSource live = isTarget ? sides.openTarget() : sides.openSource()) {
+            sides.application(live)
+                    .annotateNamespaces(
+                            runs ? MovedAway::unmark : annotations -> MovedAway.mark(annotations, other, since));
         }
     }
 

@@ -3,10 +3,9 @@ package dev.jangada.operations.move;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.operations.move.progress.MovePhase;
-import dev.jangada.operations.move.progress.MovedAway;
 import dev.jangada.operations.restore.ReadinessResult;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import dev.jangada.restore.data.Application;
 import dev.jangada.restore.data.VolumeUsers;
 
 /** Stops the target, gives the source the newer data, and starts it. Before a switch, it only ends the move. */
@@ -19,13 +18,13 @@ final class GoingBack {
     private final Move.Return way;
     private final NewerData newer;
 
-    GoingBack(MoveRun run, Move.Return way, boolean isForced) {
+    GoingBack(MoveRun run, Move.Return way) {
         this.run = run;
         this.state = run.state();
         this.sides = state.sides();
         this.journal = state.journal();
         this.way = way;
-        this.newer = new NewerData(run, isForced);
+        this.newer = new NewerData(run, way.isForced());
     }
 
     ReadinessResult run() {
@@ -33,9 +32,16 @@ final class GoingBack {
         boolean hasStoppedSource = !journal.phase().isSourceRunning();
         boolean mustStopTarget =
                 sides.isOneCluster() ? state.steps().hasBegunSwap() && hasStoppedSource : journal.mayTargetRun();
+        boolean canSave = !way.discards() && (!way.isTargetDown() || sides.isOneCluster());
         if (journal.mayTargetRun() && journal.phase() != MovePhase.RETURNING) {
             run.destination().requireSource();
-            journal.carry(way == Move.Return.WITH_DATA && newer.prepare());
+            journal.carry(canSave && newer.prepare());
+        }
+        boolean carries = journal.carries()
+                && !way.discards()
+                && (canSave || journal.carried().isPresent());
+        if (carries) {
+            newer.requireUnusedSource();
         }
         if (hasStoppedSource) {
             state.enter(MovePhase.RETURNING);
@@ -45,16 +51,10 @@ final class GoingBack {
         } else if (!sides.isOneCluster()) {
             stopCopy(hasStoppedSource);
         }
-        boolean carries = journal.carries() && way == Move.Return.WITH_DATA;
-        if (carries && journal.carried().isEmpty()) {
-            saveOrStay();
-        }
-        if (!newer.hasBegunWriting()) {
-            run.destination().revert();
-        }
         if (carries) {
-            newer.write();
-        } else if (journal.carries()) {
+            carry(canSave);
+        } else {
+            revert();
             newer.discard();
         }
         ReadinessResult result = hasStoppedSource ? startSource() : new ReadinessResult.NothingToCheck();
@@ -62,8 +62,32 @@ final class GoingBack {
         return result;
     }
 
+    /** After an interruption, someone may have started the target, so its data is saved again. */
+    private void carry(boolean canSave) {
+        boolean isUntouched = newer.isSourceUntouched();
+        if (canSave && isUntouched) {
+            saveOrStay();
+        }
+        revert();
+        newer.write();
+        if (canSave && !sides.isOneCluster()) {
+            if (!isUntouched) {
+                newer.save();
+                newer.write();
+            }
+            sides.requireTargetStopped();
+        }
+        newer.end();
+    }
+
+    private void revert() {
+        if (!newer.hasBegunWriting()) {
+            run.destination().revert();
+        }
+    }
+
     private void stopTarget() {
-        if (way == Move.Return.WITHOUT_TARGET && !sides.isOneCluster()) {
+        if (way.isTargetDown() && !sides.isOneCluster()) {
             sides.stopTargetIfItAnswers();
             return;
         }
@@ -73,7 +97,6 @@ final class GoingBack {
             if (!sides.isOneCluster()) {
                 sides.application(target).withdrawAddresses();
                 sides.application(source).skipRunsOf(sides.application(target));
-                run.markMoved(sides.application(target), sides.sourceName());
             }
         }
     }
@@ -87,6 +110,7 @@ final class GoingBack {
                 throw failure;
             }
             state.enter(MovePhase.STARTING);
+            newer.end();
             if (run.startTarget().isReady()) {
                 state.enter(MovePhase.MOVED);
             }
@@ -112,6 +136,12 @@ final class GoingBack {
                     LiveSource target = sides.openTarget()) {
                 if (startsSource || sides.application(source).running().isPresent()) {
                     run.stop(sides.application(target), sides.targetName());
+                } else if (!sides.application(source).stopped().isEmpty()) {
+                    throw new Problem(
+                            ExitCode.REFUSED,
+                            MoveMessage.MOVE_SWITCHED_ELSEWHERE,
+                            sides.targetName(),
+                            sides.sourceName());
                 }
             }
         }
@@ -120,11 +150,7 @@ final class GoingBack {
     private ReadinessResult startSource() {
         return run.step(MoveMessage.STEP_START, sides.sourceName(), () -> {
             try (LiveSource live = sides.openSource()) {
-                Application source = sides.application(live);
-                if (!sides.isOneCluster()) {
-                    source.annotateNamespaces(MovedAway::unmark);
-                }
-                return run.start(live, source.stopped());
+                return run.start(live, sides.application(live).stopped());
             }
         });
     }

@@ -168,8 +168,11 @@ final class GoingForward {
 
     private Problem afterGoingBack(Problem failure) {
         try {
-            boolean isReady =
-                    new GoingBack(run, Move.Return.DISCARDING, isForced).run().isReady();
+            boolean isReady = new GoingBack(
+                            run,
+                            new Move.Return(/* discards= */ true, /* isTargetDown= */ false, /* isForced= */ false))
+                    .run()
+                    .isReady();
             return new Problem(
                     failure,
                     ExitCode.FAILED,

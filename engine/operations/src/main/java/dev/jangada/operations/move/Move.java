@@ -45,15 +45,14 @@ public final class Move implements AutoCloseable {
      */
     public record Timeouts(Duration volumes, Duration pods) {}
 
-    /** What happens to the data that the application has written since the switch. */
-    public enum Return {
-        /** The source gets it. */
-        WITH_DATA,
-        /** It stays in the target. */
-        DISCARDING,
-        /** The same, and the user confirms that the other cluster runs nothing if it cannot be reached. */
-        WITHOUT_TARGET
-    }
+    /**
+     * What the user has decided about going back.
+     *
+     * @param discards whether the source starts without what the application has written since the switch
+     * @param isTargetDown whether the other cluster runs nothing if it cannot be reached. Only data that is saved already goes back then
+     * @param isForced whether the user insists
+     */
+    public record Return(boolean discards, boolean isTargetDown, boolean isForced) {}
 
     private final MoveState state;
     private Set<ObjectKey> omitted = Set.of();
@@ -256,6 +255,13 @@ public final class Move implements AutoCloseable {
                         || state.journal().carries());
     }
 
+    /** Whether it does. */
+    public boolean carriesData(Return way) {
+        return canCarryData()
+                && !way.discards()
+                && (!way.isTargetDown() || state.journal().carried().isPresent());
+    }
+
     /**
      * What the target has written to each of its volumes since the switch.
      *
@@ -290,11 +296,10 @@ public final class Move implements AutoCloseable {
     /**
      * Stops the target, and starts the source. Before a switch, it only ends the move.
      *
-     * @param isForced whether PVCs may stay behind whose data has no place in the source
      * @throws Problem if the target cannot be stopped, its data not carried, or the source not started
      */
-    public ReadinessResult goBack(Return way, boolean isForced, Timeouts timeouts, MoveListener listener) {
-        return new GoingBack(new MoveRun(state, timeouts, listener), way, isForced).run();
+    public ReadinessResult goBack(Return way, Timeouts timeouts, MoveListener listener) {
+        return new GoingBack(new MoveRun(state, timeouts, listener), way).run();
     }
 
     /**

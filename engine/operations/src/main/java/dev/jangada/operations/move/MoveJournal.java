@@ -46,6 +46,7 @@ final class MoveJournal implements WrittenVolumes {
     private MovePhase phase = MovePhase.COPYING;
     private boolean mayTargetRun;
     private boolean carries;
+    private boolean isDiscarding;
     private Optional<Carried> carried = Optional.empty();
     private boolean needsBackups;
     private Optional<Duration> downtime = Optional.empty();
@@ -104,6 +105,7 @@ final class MoveJournal implements WrittenVolumes {
                                     Map.Entry::getKey, each -> each.getValue().asText()))));
         } else if (line.has("carries")) {
             carries = line.path("carries").asBoolean();
+            isDiscarding = false;
             carried = Optional.ofNullable(line.get("backup"))
                     .map(backup -> new Carried(
                             backup.asText(),
@@ -115,6 +117,8 @@ final class MoveJournal implements WrittenVolumes {
                                                     each.path("namespace").asText(),
                                                     each.path("name").asText()),
                                             StoredData::of))));
+        } else if (line.has("discarding")) {
+            isDiscarding = true;
         } else if (line.has("backedUp")) {
             needsBackups = false;
         } else if (line.has("volume")) {
@@ -127,7 +131,10 @@ final class MoveJournal implements WrittenVolumes {
         MovePhase.of(line).ifPresent(next -> {
             phase = next;
             Instant time = Instant.parse(line.path("time").asText());
-            times.put(next, time);
+            // Going back can start the target again, which has then had writes since its first start.
+            if (next != MovePhase.STARTING || !mayTargetRun) {
+                times.put(next, time);
+            }
             if (next == MovePhase.SWITCHING) {
                 downtime = Optional.empty();
             } else if (next == MovePhase.MOVED && downtime.isEmpty()) {
@@ -217,7 +224,18 @@ final class MoveJournal implements WrittenVolumes {
         append(line);
     }
 
+    /** From here on, the source may have a part of either data, so this must be finished. */
+    void beginDiscarding() {
+        append(Json.object().put("discarding", true));
+    }
+
+    /** Whether the source can still get the data. */
     boolean carries() {
+        return carries && !isDiscarding;
+    }
+
+    /** Whether that data has been neither written nor given up. */
+    boolean hasOpenData() {
         return carries;
     }
 

@@ -3,7 +3,6 @@ package dev.jangada.operations.move;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.move.progress.MovedAway;
 import dev.jangada.operations.restore.ReadinessResult;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.repository.Repository;
@@ -61,8 +60,6 @@ record MoveRun(MoveState state, Move.Timeouts timeouts, MoveListener listener) {
                     Sides.requireNone(stopped.running(), sides.sourceName());
                     sides.application(target).continueFrom(stopped);
                     stopped.leaveAddressesTo(sides.application(target));
-                    markMoved(stopped, sides.targetName());
-                    sides.application(target).annotateNamespaces(MovedAway::unmark);
                 }
                 // A copied Job may have finished in the source since. One of the target's own would block its CronJob.
                 Stream<KubeObject> own =
@@ -71,11 +68,6 @@ record MoveRun(MoveState state, Move.Timeouts timeouts, MoveListener listener) {
                         target, Stream.concat(stopped.stopped().stream(), own).toList());
             }
         });
-    }
-
-    void markMoved(Application stopped, String to) {
-        stopped.annotateNamespaces(annotations ->
-                MovedAway.mark(annotations, to, sides().source().clock().instant()));
     }
 
     /** All workloads are checked, because an interrupted run may have started some. */

@@ -10,19 +10,25 @@ import dev.jangada.operations.restore.TargetNodes;
 import dev.jangada.operations.retention.inuse.SourcesInUse;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.Action;
 import dev.jangada.restore.Plan;
 import dev.jangada.restore.PlannedData;
 import dev.jangada.restore.Reason;
 import dev.jangada.restore.RestoreFolder;
 import dev.jangada.restore.RestoreMessage;
+import dev.jangada.restore.data.Application;
+import dev.jangada.restore.data.DataMarks;
+import dev.jangada.restore.data.VolumeUsers;
 import dev.jangada.restore.plan.OverwritePlanner;
 import dev.jangada.volumes.plan.VolumePlan;
 import dev.jangada.volumes.store.VolumeName;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Takes what the application has written since the switch to the volumes of the source, through the repository of the target. */
@@ -51,10 +57,19 @@ final class NewerData {
      */
     boolean prepare() {
         try {
+            // Those of an earlier return must never be undone.
+            begun().forEach(state.steps()::forget);
             List<ObjectKey> pvcs = pvcs();
             if (!pvcs.isEmpty()) {
+                requireUnusedSource();
                 requireWritableSource(pvcs);
-                var _ = backUp(pvcs);
+                MoveBackup first = backUp(pvcs);
+                if (!sides.isOneCluster()) {
+                    try (LiveSource live = sides.openSource()) {
+                        var trial = new MoveJournal.Carried(first.source().toString(), first.volumes());
+                        byNamespace(pvcs).forEach(set -> plan(trial, set, live));
+                    }
+                }
             }
             return !pvcs.isEmpty();
         } catch (Problem failure) {
@@ -97,13 +112,36 @@ final class NewerData {
         }
     }
 
+    /** What someone has started on the volumes of the source may have newer data than the target. */
+    void requireUnusedSource() {
+        if (sides.isOneCluster() && isSourceUntouched()) {
+            return;
+        }
+        try (LiveSource live = sides.openSource()) {
+            Application source = sides.application(live);
+            source.workloads().stream()
+                    .filter(VolumeUsers::isActive)
+                    .findFirst()
+                    .ifPresent(active -> {
+                        if (!isForced) {
+                            throw new Problem(
+                                    ExitCode.REFUSED,
+                                    MoveMessage.MOVE_SOURCE_STARTED,
+                                    active.key().toString(),
+                                    sides.sourceName(),
+                                    sides.command("--back", "--force"));
+                        }
+                        run.stop(source, sides.sourceName());
+                    });
+        }
+    }
+
     /** With other exclusions, the write would omit newer files, or delete those that never left the source. */
     private void requireWritableSource(List<ObjectKey> pvcs) {
         if (sides.isOneCluster()) {
             return;
         }
         try (LiveSource source = sides.openSource()) {
-            Sides.requireNone(sides.application(source).running(), sides.sourceName());
             TargetNodes.obstacle(sides.source(), source).ifPresent(obstacle -> {
                 throw obstacle.toProblem(ExitCode.REFUSED);
             });
@@ -150,54 +188,48 @@ final class NewerData {
                         run.listener().backup()));
     }
 
+    /** Whether the target still has its volumes, and those of the source have got nothing. */
+    boolean isSourceUntouched() {
+        return !hasBegunWriting()
+                && (!sides.isOneCluster() || state.steps().last(Steps.Kind.UNDO).isEmpty());
+    }
+
     /** Whether the PVCs have their old volumes again, and those may have got some of the data. */
     boolean hasBegunWriting() {
-        return !begun().isEmpty();
+        return journal.hasOpenData() && !begun().isEmpty();
     }
 
     private List<RestoreFolder> begun() {
-        return state.steps().begun(Steps.Kind.RETURN).stream()
-                .filter(step -> journal.carried()
-                        .filter(carried -> Plan.open(step.plan())
-                                .header()
-                                .notes()
-                                .contains(Reason.of(RestoreMessage.OVERWRITES, carried.backup())))
-                        .isPresent())
-                .toList();
+        return state.steps().begun(Steps.Kind.RETURN);
     }
 
     /** Overwrites the volumes of the source, whose files are saved first. */
     void write() {
         MoveJournal.Carried carried = journal.carried().orElseThrow();
-        try {
-            run.step(MoveMessage.STEP_RETURN, sides.sourceName(), () -> {
-                try (LiveSource live = sides.openSource()) {
-                    var left = new TreeMap<>(carried.volumes());
-                    for (RestoreFolder step : begun()) {
+        Reason ofThisBackup = Reason.of(RestoreMessage.OVERWRITES, carried.backup());
+        change(MoveMessage.STEP_RETURN, MoveMessage.MOVE_DATA_NOT_WRITTEN, "--discard-changes", () -> {
+            try (LiveSource live = sides.openSource()) {
+                var left = new TreeSet<>(carried.volumes().keySet());
+                for (RestoreFolder step : begun()) {
+                    Plan plan = Plan.open(step.plan());
+                    if (plan.header().notes().contains(ofThisBackup)) {
                         restores.requireNone(restores.apply(step, live, live));
-                        Plan.open(step.plan()).entries((entry, _) -> left.remove(entry.target()));
+                        plan.entries((entry, _) -> left.remove(entry.target()));
                     }
-                    left.keySet().stream()
-                            .collect(Collectors.groupingBy(ObjectKey::namespace, TreeMap::new, Collectors.toList()))
-                            .values()
-                            .forEach(pvcs ->
-                                    restores.requireNone(restores.apply(plan(carried, pvcs, live), live, live)));
-                    return carried;
                 }
-            });
-        } catch (Problem failure) {
-            throw Interruption.caused(failure)
-                    ? failure
-                    : new Problem(
-                            failure,
-                            ExitCode.FAILED,
-                            MoveMessage.MOVE_DATA_NOT_WRITTEN,
-                            failure,
-                            sides.command("--back", "--discard-changes"));
-        }
-        end();
+                byNamespace(left)
+                        .forEach(set -> restores.requireNone(restores.apply(plan(carried, set, live), live, live)));
+            }
+        });
     }
 
+    private static Collection<List<ObjectKey>> byNamespace(Collection<ObjectKey> pvcs) {
+        return pvcs.stream()
+                .collect(Collectors.groupingBy(ObjectKey::namespace, TreeMap::new, Collectors.toList()))
+                .values();
+    }
+
+    /** A plan with an obstacle is never begun, so that the next command plans again. */
     private RestoreFolder plan(MoveJournal.Carried carried, List<ObjectKey> pvcs, LiveSource live) {
         RestoreFolder folder = state.steps().create(Steps.Kind.RETURN);
         List<OverwritePlanner.Overwrite> overwrites = pvcs.stream()
@@ -207,25 +239,62 @@ final class NewerData {
                         new PlannedData(
                                 PlannedData.Use.OVERWRITE, carried.find(pvc), List.of(), /* savesCurrent= */ true)))
                 .toList();
-        var _ = new OverwritePlanner(live, sides.key()).plan(folder, carried.backup(), overwrites, List.of(), carried);
+        new OverwritePlanner(live, sides.key())
+                .plan(folder, carried.backup(), overwrites, List.of(), carried)
+                .entries((entry, _) -> {
+                    if (entry.action() == Action.CANNOT) {
+                        throw new Problem(
+                                ExitCode.REFUSED,
+                                MoveMessage.MOVE_NOT_WRITABLE,
+                                entry.target().path(),
+                                entry.reason().orElseThrow().toProblem(ExitCode.REFUSED));
+                    }
+                });
         return folder;
     }
 
-    /** Gives the source the data of the switch again, if a write has begun. */
+    /** Gives the source the data of the switch again, if a write has begun. A user who insists has restored it in another way. */
     void discard() {
-        for (RestoreFolder step : begun()) {
-            run.step(MoveMessage.STEP_DISCARD, sides.sourceName(), () -> {
-                restores.undo(step);
-                state.steps().forget(step);
-                state.share();
-                return step;
-            });
+        if (hasBegunWriting()) {
+            journal.beginDiscarding();
+            if (!isForced || hasIncompleteVolume()) {
+                change(MoveMessage.STEP_DISCARD, MoveMessage.MOVE_DATA_NOT_DISCARDED, "--force", () -> {
+                    for (RestoreFolder step : begun().reversed()) {
+                        restores.undo(step);
+                        state.steps().forget(step);
+                        state.share();
+                    }
+                });
+            }
         }
-        end();
+        if (journal.hasOpenData()) {
+            end();
+        }
+    }
+
+    private boolean hasIncompleteVolume() {
+        try (LiveSource live = sides.openSource()) {
+            return sides.application(live).pvcs().stream()
+                    .anyMatch(pvc -> !DataMarks.incompleteSince(pvc).isEmpty());
+        }
+    }
+
+    /** @param option the way out that the failure names */
+    private void change(MoveMessage title, MoveMessage failed, String option, Runnable work) {
+        try {
+            run.step(title, sides.sourceName(), () -> {
+                work.run();
+                return title;
+            });
+        } catch (Problem failure) {
+            throw Interruption.caused(failure)
+                    ? failure
+                    : new Problem(failure, ExitCode.FAILED, failed, failure, sides.command("--back", option));
+        }
     }
 
     /** From here on, the source may have newer data. */
-    private void end() {
+    void end() {
         boolean isSaved = journal.carried().isPresent();
         journal.carry(false);
         if (isSaved) {

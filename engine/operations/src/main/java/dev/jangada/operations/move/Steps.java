@@ -36,7 +36,12 @@ record Steps(JournalFolder move) {
 
     /** Makes the folder of the next restore. */
     RestoreFolder create(Kind kind) {
-        Path step = directory().resolve("%06d-%s".formatted(list().size() + 1, kind.code));
+        // Another machine has not got the empty folders.
+        int last = list().stream()
+                .mapToInt(step -> Integer.parseInt(step.id(), 0, 6, 10))
+                .max()
+                .orElse(0);
+        Path step = directory().resolve("%06d-%s".formatted(last + 1, kind.code));
         try {
             return new RestoreFolder(PrivateFiles.createDirectories(step.resolve(id(kind))));
         } catch (IOException e) {

@@ -60,46 +60,50 @@ record JournalLease(KubeObject lease) {
         return isOfOther(machine) && version() > folder.version();
     }
 
-    /** The users of a namespace can write Leases, so an archive is authenticated together with the name of its own. */
-    static String seal(byte[] archive, ObjectKey lease, EncryptionKey key) {
-        byte[] name = name(lease);
+    /**
+     * The users of a namespace can write Leases, so an archive is authenticated together with its place.
+     *
+     * @param place for the newest changes, the version and the parts; for earlier ones, the first of their parts
+     */
+    static String seal(byte[] archive, ObjectKey lease, String place, EncryptionKey key) {
+        byte[] header = header(lease, place);
         return Base64.getEncoder()
-                .encodeToString(key.encrypt(ByteBuffer.allocate(name.length + archive.length)
-                        .put(name)
+                .encodeToString(key.encrypt(ByteBuffer.allocate(header.length + archive.length)
+                        .put(header)
                         .put(archive)
                         .array()));
     }
 
-    private static byte[] name(ObjectKey lease) {
-        return (lease.path() + "\n").getBytes(StandardCharsets.UTF_8);
+    private static byte[] header(ObjectKey lease, String place) {
+        return (lease.path() + " " + place + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** Writes the files into an empty directory. */
     void extract(Leases leases, EncryptionKey key, Path directory) throws IOException, DecryptionException {
-        for (String archive : annotation(lease.tree(), PARTS).split(" ", -1)) {
+        String parts = annotation(lease.tree(), PARTS);
+        byte[] newest = open(annotation(lease.tree(), DATA), version() + " " + parts, key);
+        for (String archive : parts.isEmpty() ? new String[0] : parts.split(" ", -1)) {
+            String[] names = archive.split(",", -1);
             var text = new StringBuilder();
-            for (String part : archive.isEmpty() ? new String[0] : archive.split(",", -1)) {
+            for (String part : names) {
                 text.append(annotation(
                         leases.find(Leases.key(lease.namespace(), part))
                                 .orElseThrow(() -> new NoSuchFileException(part))
                                 .tree(),
                         DATA));
             }
-            apply(text.toString(), key, directory);
+            FolderChanges.apply(open(text.toString(), names[0], key), directory);
         }
-        apply(annotation(lease.tree(), DATA), key, directory);
+        FolderChanges.apply(newest, directory);
     }
 
-    private void apply(String sealed, EncryptionKey key, Path directory) throws IOException, DecryptionException {
-        if (sealed.isEmpty()) {
-            return;
-        }
+    private byte[] open(String sealed, String place, EncryptionKey key) throws IOException, DecryptionException {
         byte[] plain = key.decrypt(Base64.getDecoder().decode(sealed));
-        byte[] name = name(lease.key());
-        if (!Arrays.equals(name, Arrays.copyOf(plain, name.length))) {
-            throw new IOException("it belongs to another Lease");
+        byte[] header = header(lease.key(), place);
+        if (!Arrays.equals(header, Arrays.copyOf(plain, header.length))) {
+            throw new IOException("it belongs to another Lease or version");
         }
-        FolderChanges.apply(Arrays.copyOfRange(plain, name.length, plain.length), directory);
+        return Arrays.copyOfRange(plain, header.length, plain.length);
     }
 
     /** Deletes the parts of a Lease, except for some. */

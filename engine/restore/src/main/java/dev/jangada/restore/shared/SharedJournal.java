@@ -140,23 +140,23 @@ public final class SharedJournal implements AutoCloseable {
             journals.withdraw(folder);
             return;
         }
-        String sealed = JournalLease.seal(changes.get().zip(), before.lease(), encryption.orElseThrow());
-        boolean isLarge = sealed.length() > MAX_INLINE;
-        if (isLarge) {
-            parts.add(createParts(before.lease(), sealed));
+        byte[] newest = changes.get().zip();
+        if (newest.length > MAX_INLINE) {
+            parts.add(createParts(before.lease(), newest, encryption.orElseThrow()));
             known = changes.get().files();
+            newest = new byte[0];
         }
         SharedState next = before.runAt(before.version() + 1);
+        String names = parts.stream().map(each -> String.join(",", each)).collect(Collectors.joining(" "));
+        String sealed = JournalLease.seal(newest, next.lease(), next.version() + " " + names, encryption.orElseThrow());
         request.accept(lease -> {
             Leases.hold(lease, holder);
             JournalLease.annotations(lease)
                     .put(JournalLease.ID, folder.id())
                     .put(Leases.MACHINE, journals.machine().get())
                     .put(JournalLease.VERSION, Long.toString(next.version()))
-                    .put(
-                            JournalLease.PARTS,
-                            parts.stream().map(each -> String.join(",", each)).collect(Collectors.joining(" ")))
-                    .put(JournalLease.DATA, isLarge ? "" : sealed);
+                    .put(JournalLease.PARTS, names)
+                    .put(JournalLease.DATA, sealed);
         });
         next.write(folder);
         state = next;
@@ -197,10 +197,12 @@ public final class SharedJournal implements AutoCloseable {
     }
 
     /** Their names are new, so a machine that was taken over cannot replace those of its successor. */
-    private List<String> createParts(ObjectKey lease, String sealed) {
+    private List<String> createParts(ObjectKey lease, byte[] archive, EncryptionKey encryption) {
+        String first = lease.name() + "-" + UUID.randomUUID().toString().substring(0, 8);
+        String sealed = JournalLease.seal(archive, lease, first, encryption);
         var names = new ArrayList<String>();
         for (int at = 0; at < sealed.length(); at += MAX_PART) {
-            names.add(lease.name() + "-" + UUID.randomUUID().toString().substring(0, 8));
+            names.add(at == 0 ? first : first + "-" + names.size());
             ObjectNode part =
                     Leases.manifest(Leases.key(lease.namespace(), names.getLast()), JournalLease.PART_OF, lease.name());
             JournalLease.annotations(part)

@@ -19,11 +19,8 @@ public record MovedAway(String namespace, String cluster, Instant time) {
     private static final String TO = "jangada.dev/moved-to";
     private static final String AT = "jangada.dev/moved-at";
 
-    /** A repeated command keeps the first time. */
-    public static void mark(ObjectNode annotations, String cluster, Instant now) {
-        if (!annotations.has(AT)) {
-            annotations.put(TO, cluster).put(AT, now.toString());
-        }
+    public static void mark(ObjectNode annotations, String cluster, Instant since) {
+        annotations.put(TO, cluster).put(AT, since.toString());
     }
 
     public static void unmark(ObjectNode annotations) {
