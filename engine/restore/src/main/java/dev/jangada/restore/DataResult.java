@@ -37,13 +37,15 @@ public record DataResult(int volumes, long bytes, int waiting, List<String> kept
         var written = new ArrayList<PlannedData>();
         var kept = new ArrayList<String>();
         var waiting = new AtomicInteger();
-        Set<ObjectKey> takenOver = report.failures().stream()
-                .filter(RestoreReport.Failure::isTakenOver)
+        // A class is tested before any workload is stopped.
+        Set<ObjectKey> leftAlone = report.failures().stream()
+                .filter(failure ->
+                        failure.isTakenOver() || failure.reason().message() == RestoreMessage.DATA_CLASS_BROKEN)
                 .map(RestoreReport.Failure::object)
                 .collect(Collectors.toSet());
         report.plan()
                 .entries((entry, number) -> entry.data()
-                        .filter(_ -> entry.writesData() && !takenOver.contains(entry.target()))
+                        .filter(_ -> entry.writesData() && !leftAlone.contains(entry.target()))
                         .ifPresent(data -> {
                             if (progress.dataStep(number, DataStep.KEPT).isPresent()) {
                                 kept.add(entry.target().path());

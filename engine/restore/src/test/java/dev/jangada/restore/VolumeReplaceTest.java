@@ -233,7 +233,9 @@ final class VolumeReplaceTest extends VolumeDataTarget {
 
         assertThat(reasons(apply(plan, live, live, Duration.ofSeconds(1))))
                 .containsExactly(RestoreMessage.DATA_CLASS_BROKEN);
-        assertThat(pods("outage")).isEmpty();
+        assertThat(api.get(setPath("outage")).at("/spec/replicas").asInt())
+                .as("not stopped for nothing")
+                .isOne();
 
         unmountable.clear();
         unmountable.put(old, "FailedScheduling");

@@ -39,10 +39,9 @@ import dev.jangada.restore.UpdateStrategy;
 import dev.jangada.restore.VolumeAccess;
 import dev.jangada.restore.analysis.ObjectsInUse;
 import dev.jangada.restore.data.DataRun;
-import dev.jangada.restore.data.SetOverwriter;
 import dev.jangada.restore.data.VolumeFiller;
 import dev.jangada.restore.data.VolumeLeases;
-import dev.jangada.restore.data.VolumeReplacer;
+import dev.jangada.restore.data.VolumeRunner;
 import dev.jangada.restore.source.DesiredState;
 import dev.jangada.restore.source.RestoreOrder;
 import dev.jangada.restore.source.SourceObjects;
@@ -281,8 +280,7 @@ public final class Applier {
                     .collect(Collectors.groupingBy(
                             numbered -> numbered.entry().namespace(), TreeMap::new, Collectors.toList()))
                     .values()
-                    .forEach(set ->
-                            new SetOverwriter(data, plan.header(), set).run().forEach(journal::writeResult));
+                    .forEach(set -> VolumeRunner.overwrite(data, plan.header(), filler, set));
         }
 
         /** An autoscaler that is deleted last would first undo the replicas of its workload, and a StatefulSet can lose PVCs by that. */
@@ -403,7 +401,7 @@ public final class Applier {
                 }
             });
             if (!replaced.isEmpty()) {
-                new VolumeReplacer(data, plan.header(), filler, replaced).run();
+                VolumeRunner.replace(data, plan.header(), filler, replaced);
             }
         }
 

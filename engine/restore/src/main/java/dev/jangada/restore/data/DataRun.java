@@ -3,6 +3,7 @@ package dev.jangada.restore.data;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.jangada.concurrent.HostWorkers;
+import dev.jangada.kube.cluster.storage.HelperPods;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KubeObject;
@@ -90,16 +91,7 @@ public final class DataRun {
         ObjectNode pod = DataFailure.ofAccess(() -> access.orElseThrow().helperPod(pvcs, placement.model()));
         DataMarks.labels(pod).put(DataMarks.RESTORE_LABEL, id);
         placement.constrain(pod, formerNode);
-        try {
-            var _ = objects.create(pod);
-        } catch (DataFailure refused) {
-            if (refused.reason().arguments().stream().noneMatch(PodTemplates::isRefusalOfLimitRange)) {
-                throw refused;
-            }
-            // The Pod then gets the defaults of the LimitRange.
-            pod.withObject("/spec/containers/0").remove("resources");
-            var _ = objects.create(pod);
-        }
+        var _ = HelperPods.create(pod, objects::create);
         return KubeObject.of(pod).key();
     }
 
@@ -118,11 +110,11 @@ public final class DataRun {
                 pod -> !Collections.disjoint(PodTemplates.namedPvcs(pod.tree()), pvcs));
     }
 
-    /** A helper Pod, if it is running. */
+    /** A helper Pod, if it has mounted its volumes. */
     Optional<KubeObject> running(ObjectKey helper) {
         return objects.target()
                 .get(objects.target().kind(PodTemplates.POD).orElseThrow(), helper.namespace(), helper.name())
-                .filter(DataRun::isRunning);
+                .filter(pod -> HelperPods.hasMounted(pod.tree()));
     }
 
     static boolean isRunning(KubeObject pod) {

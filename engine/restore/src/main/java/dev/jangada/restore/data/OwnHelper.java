@@ -2,6 +2,7 @@ package dev.jangada.restore.data;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Backoff;
+import dev.jangada.kube.cluster.storage.HelperPods;
 import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
@@ -34,10 +35,12 @@ final class OwnHelper {
     /** Waits until the Pod runs; empty if it will not, or the time is over. */
     Optional<KubeObject> awaitRunning(Duration timeout) {
         Backoff.Pauses pauses = RestoreTarget.POLLING.withLimit(timeout).start();
-        while (find().filter(pod -> !DataRun.isRunning(pod) && mayStart(pod)).isPresent() && !pauses.isOver()) {
+        while (find().filter(pod -> !HelperPods.hasMounted(pod.tree()) && mayStart(pod))
+                        .isPresent()
+                && !pauses.isOver()) {
             pauses.sleep();
         }
-        return find().filter(DataRun::isRunning);
+        return find().filter(pod -> HelperPods.hasMounted(pod.tree()));
     }
 
     /**

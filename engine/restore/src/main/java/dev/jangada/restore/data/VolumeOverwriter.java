@@ -38,7 +38,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The steps with which {@link SetOverwriter} writes backed-up files into the volume of one existing PVC. Each can be repeated. */
+/** The steps with which {@link VolumeRunner} writes backed-up files into the volume of one existing PVC. Each can be repeated. */
 final class VolumeOverwriter {
 
     /** The volume is on the node already, so its helper Pod starts in seconds. */

@@ -1,411 +1,197 @@
 package dev.jangada.restore.data;
 
 import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.jangada.concurrent.Backoff;
-import dev.jangada.concurrent.HostWorkers;
-import dev.jangada.concurrent.Workers;
 import dev.jangada.kube.model.KubeObject;
-import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.restore.DataStep;
 import dev.jangada.restore.EntryResult;
 import dev.jangada.restore.Outcome;
-import dev.jangada.restore.Plan.Numbered;
-import dev.jangada.restore.PlanEntry;
 import dev.jangada.restore.PlanHeader;
 import dev.jangada.restore.PlannedData;
-import dev.jangada.restore.Reason;
 import dev.jangada.restore.RestoreMessage;
-import dev.jangada.restore.consequence.ConsequenceType;
-import dev.jangada.restore.target.RestoreTarget;
 import dev.jangada.restore.volumes.VolumeBodies;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Gives PVCs of any namespaces new, filled volumes, or their previous ones again. A failure concerns only its PVC, whose workloads stay
- * stopped. Every step can be repeated. See {@code docs/design/volume-restore.md}.
- */
-public final class VolumeReplacer {
+/** The steps that give PVCs new, filled volumes, or their previous ones again. */
+record VolumeReplacer(DataRun run, PlanHeader header, VolumeFiller filler, VolumeTasks tasks) {
 
-    private static final int PARALLEL_PVCS = 8;
-
-    private final DataRun run;
-    private final TargetObjects objects;
-    private final VolumeFiller filler;
-    private final MountProbes probes;
-    private final List<Part> all;
-    private final PlanHeader header;
-
-    /** The parts that have no result in this run yet. */
-    private final Set<Part> open = ConcurrentHashMap.newKeySet();
-
-    /** One PVC. */
-    private final class Part {
-        private final PlanEntry entry;
-        private final int number;
-        private final PlannedData.Replacement replacement;
-        private final PvcSwap swap;
-        private final VolumeOverwriter inPlace;
-        private final VolumeFiller.Claim claim;
-
-        Part(PlanHeader header, Numbered numbered) {
-            this.entry = numbered.entry();
-            this.number = numbered.number();
-            this.replacement = entry.replacement().orElseThrow();
-            this.swap = new PvcSwap(objects, entry);
-            this.inPlace = new VolumeOverwriter(run, header, numbered, List.of(entry.target()));
-            ObjectNode desired = swap.manifest();
-            VolumeBodies.removeVolume(desired);
-            this.claim = new VolumeFiller.Claim(
-                    numbered, KubeObject.of((ObjectNode) replacement.pvc()), KubeObject.of(desired), _ -> {
-                        throw new IllegalStateException("a reserved volume needs no PVC");
-                    });
+    /** A resumed restore tries the old volume again, because the storage may have come back. */
+    void skipWhatIsDone(VolumeTask task) {
+        if (!task.needs(VolumeStep.STOP)) {
+            return;
         }
-
-        /** The volume that this restore has filled and reserved. */
-        Optional<String> reserved() {
-            return filler.held()
-                    .writtenVolume(claim)
-                    .flatMap(objects::volume)
-                    .filter(volume -> ReservedVolumes.filledBy(volume).equals(run.id))
-                    .map(KubeObject::name);
+        Optional<KubeObject> pvc = task.swap().planned();
+        if (pvc.isEmpty()) {
+            task.skip(VolumeStep.REQUIRE_STOPPED, VolumeStep.STOP);
         }
-
-        /** A resumed restore asks again, because the storage may have come back. */
-        boolean needsProbe() {
-            return entry.has(PlannedData.Use.IF_LOST)
-                    && reserved().isEmpty()
-                    && swap.planned()
-                            .filter(pvc -> !HeldPvcs.isTerminating(pvc)
-                                    && !DataMarks.volumeName(pvc).isEmpty())
-                            .isPresent();
+        if (task.needs(VolumeStep.MOUNT_OLD)
+                && (reserved(task).isPresent()
+                        || pvc.filter(found -> !HeldPvcs.isTerminating(found)
+                                        && !DataMarks.volumeName(found).isEmpty())
+                                .isEmpty())) {
+            task.skip(VolumeStep.CHECK, VolumeStep.TEST_CLASS, VolumeStep.MOUNT_OLD);
         }
     }
 
-    /** A replacer for entries that have a {@link PlanEntry#replacement}, whether or not they are done. */
-    public VolumeReplacer(DataRun run, PlanHeader header, VolumeFiller filler, List<Numbered> entries) {
-        this.run = run;
-        this.objects = run.objects;
-        this.filler = filler;
-        this.header = header;
-        this.probes = new MountProbes(run);
-        this.all = entries.stream().map(entry -> new Part(header, entry)).toList();
+    /** The volume that this restore has filled and reserved. */
+    private Optional<String> reserved(VolumeTask task) {
+        return filler.held()
+                .writtenVolume(task.claim())
+                .flatMap(run.objects::volume)
+                .filter(volume -> ReservedVolumes.filledBy(volume).equals(run.id))
+                .map(KubeObject::name);
     }
 
-    /** Does the work, and writes the results to the journal. */
-    public void run() {
-        all.stream().filter(part -> !run.journal.progress().isDone(part.number)).forEach(open::add);
-        var probed = new ArrayList<Part>();
-        forEach(all, part -> {
-            if (part.needsProbe()) {
-                probed.add(part);
+    void requireStopped(VolumeTask task) {
+        VolumeUsers.of(run.objects.target().source(), task.key()).running().stream()
+                .findFirst()
+                .ifPresent(user -> {
+                    throw VolumeOverwriter.cameBack(user);
+                });
+    }
+
+    /** @param whenFilled gets each PVC as soon as all volumes of its Pod are complete, on any thread. A quota can prevent that */
+    void fill(List<VolumeTask> due, Consumer<VolumeTask> whenFilled) {
+        var waiting = new ReservedVolumes(run.objects.target().source());
+        tasks.forEach(due, task -> {
+            releaseOther(waiting, task);
+            if (task.replacement().storageClass().isEmpty()) {
+                throw new DataFailure(RestoreMessage.DATA_NO_PROVISIONER);
             }
-        });
-        inParallel(probed, part -> part.inPlace.prepare());
-        var stopping = new ArrayList<Part>();
-        forEach(all, part -> {
-            if (losesVolume(part)) {
-                requireNotMovedInUse(part);
-                stopping.add(part);
+            if (task.claim().data().isForRealPvc()) {
+                // The provisioner needs the name.
+                task.swap().planned().ifPresent(task.swap()::delete);
             }
-        });
-        inParallel(stopping, part -> part.inPlace.findUsers());
-        // One at a time, because the PVCs of a StatefulSet all write to it.
-        forEach(stopping, part -> part.inPlace.stop());
-        inParallel(stopping, part -> part.inPlace.awaitStopped());
-        requireWorkingClasses(probed);
-        probe(probed);
-        var waiting = new ReservedVolumes(objects.target().source());
-        forEach(all, part -> {
-            // Two volumes must not wait for one name.
-            waiting.waitingFor(part.entry.target())
-                    .filter(other -> !ReservedVolumes.filledBy(other).equals(run.id)
-                            && !other.name().equals(part.replacement.volumeName()))
-                    .ifPresent(other -> ReservedVolumes.release(objects, other.name()));
-            if (part.entry.has(PlannedData.Use.PREVIOUS_VOLUME)) {
-                swapBack(part);
-            } else {
-                requestVolume(part);
-            }
+            filler.add(task.claim());
         });
         filler.hold();
         var _ = filler.provision();
-        Consumer<Part> swapIn = part -> part.reserved().ifPresent(volume -> swapIn(part, volume));
-        filler.fill(claim -> forEach(
-                all.stream().filter(part -> part.number == claim.number()).toList(), swapIn));
-        // A quota can make the filler write some volumes earlier. It has recorded why the others have none.
-        forEach(all, swapIn);
+        filler.fill(claim ->
+                due.stream().filter(task -> task.number == claim.number()).forEach(whenFilled));
     }
 
-    private static boolean losesVolume(Part part) {
-        if (part.entry.has(PlannedData.Use.PREVIOUS_VOLUME)) {
-            return part.entry.has(ConsequenceType.VOLUME_RETURNS)
-                    && part.swap.planned().isPresent();
-        }
-        return !part.entry.has(PlannedData.Use.PREPARE) && part.swap.planned().isPresent();
+    /** Two volumes must not wait for one name. */
+    private void releaseOther(ReservedVolumes waiting, VolumeTask task) {
+        waiting.waitingFor(task.key())
+                .filter(other -> !ReservedVolumes.filledBy(other).equals(run.id)
+                        && !other.name().equals(task.replacement().volumeName()))
+                .ifPresent(other -> ReservedVolumes.release(run.objects, other.name()));
     }
 
-    /** Does a step for those of some parts that are open, and records its failures. */
-    private void forEach(Collection<Part> parts, Consumer<Part> step) {
-        for (Part part : List.copyOf(parts)) {
-            try {
-                if (open.contains(part)) {
-                    step.accept(part);
-                }
-            } catch (DataFailure failure) {
-                open.remove(part);
-                run.journal.writeResult(EntryResult.failed(part.number, failure.reason()));
-            }
-        }
+    void bind(VolumeTask task) {
+        task.skip(VolumeStep.BIND);
+        // The filler has journaled why a PVC has no volume.
+        reserved(task).ifPresentOrElse(volume -> bind(task, volume), () -> task.skip(VolumeStep.START));
     }
 
-    /** The same for a step that mostly waits for the API server. */
-    private void inParallel(List<Part> parts, Consumer<Part> step) {
-        Workers.forEach(parts, PARALLEL_PVCS, part -> forEach(List.of(part), step));
-    }
-
-    private void requireWorkingClasses(List<Part> parts) {
-        var working = new HashSet<>(Set.of(""));
-        var broken = new HashMap<String, DataFailure>();
-        forEach(parts, part -> {
-            String storageClass = part.replacement.storageClass();
-            DataFailure known = broken.get(storageClass);
-            if (known != null) {
-                throw known;
-            }
-            try {
-                if (!working.contains(storageClass)) {
-                    probes.requireWorkingClass(filler.held().temporaryManifest(part.claim), part.inPlace.placement());
-                    working.add(storageClass);
-                }
-            } catch (DataFailure failure) {
-                // A quota concerns only its namespace.
-                if (failure.reason().message() == RestoreMessage.DATA_CLASS_BROKEN) {
-                    broken.put(storageClass, failure);
-                }
-                throw failure;
-            }
-        });
-    }
-
-    /** Finishes the parts whose volumes can be mounted. Those that stay open are lost. */
-    private void probe(List<Part> parts) {
-        var helpers = new ConcurrentSkipListMap<Part, ObjectKey>(Comparator.comparingInt(part -> part.number));
-        inParallel(parts, part -> {
-            KubeObject pvc = part.inPlace.pvc();
-            if (!probes.isGone(pvc)) {
-                helpers.put(part, part.inPlace.startHelper());
-            }
-        });
-        if (!helpers.isEmpty()) {
-            run.listener.onWait(Reason.of(
-                    RestoreMessage.AWAITING_OLD_VOLUMES,
-                    Integer.toString(helpers.size()),
-                    Long.toString(run.timeout.toSeconds())));
-        }
-        Backoff.Pauses pauses = RestoreTarget.POLLING.start();
-        try (HostWorkers workers = run.workers()) {
-            // Storage that is still bringing back volumes may bring back more.
-            while (!helpers.isEmpty() && workers.idleTime().compareTo(run.timeout) < 0) {
-                workers.runFor(pauses.next());
-                forEach(
-                        helpers.keySet(),
-                        part -> run.running(Objects.requireNonNull(helpers.get(part)))
-                                .ifPresent(helper -> {
-                                    helpers.remove(part);
-                                    workers.add(
-                                            DataRun.node(helper),
-                                            () -> forEach(List.of(part), _ -> useOldVolume(part, helper)));
-                                }));
-                helpers.keySet().retainAll(open);
-            }
-            workers.finish();
-        }
-        forEach(
-                helpers.keySet(),
-                part -> probes.requireFailedMount(
-                        Objects.requireNonNull(helpers.get(part)),
-                        part.entry.name(),
-                        part.replacement
-                                .pvc()
-                                .at("/spec/storageClassName")
-                                .asText()
-                                .equals(part.replacement.storageClass())));
-        forEach(helpers.keySet(), part -> part.inPlace.unmount());
-    }
-
-    /** Volumes that reach the same files take turns, or one could take the first files of another for data that has survived. */
-    private void useOldVolume(Part part, KubeObject helper) {
-        if (probes.sharesFiles(helper, part.inPlace.pvc())) {
-            synchronized (probes) {
-                keepOrFill(part, helper);
-            }
-        } else {
-            keepOrFill(part, helper);
-        }
-    }
-
-    private void keepOrFill(Part part, KubeObject helper) {
-        run.requireRunning(helper);
-        KubeObject pvc = part.inPlace.pvc();
-        var volume = TextNode.valueOf(DataMarks.volumeName(pvc));
-        boolean isEmpty = probes.isEmpty(helper, pvc, part.claim.data().files().orElseThrow());
-        filler.held().discardTemporary(part.claim);
-        if (isEmpty) {
-            try {
-                part.inPlace.expect();
-                part.inPlace.write();
-            } catch (DataFailure failure) {
-                // A workload that was started meanwhile must not run on a part of its data.
-                part.inPlace.stop();
-                throw failure;
-            }
-            part.inPlace.recordWritten();
-            part.inPlace.markComplete();
-        } else if (!run.journal
-                .progress()
-                .dataStep(part.number, DataStep.WRITTEN)
-                .equals(Optional.of(volume))) {
-            run.journal.writeDataStep(part.number, DataStep.KEPT, volume);
-        }
-        finish(part);
-    }
-
-    private void requestVolume(Part part) {
-        if (part.replacement.storageClass().isEmpty()) {
-            throw new DataFailure(RestoreMessage.DATA_NO_PROVISIONER);
-        }
-        if (part.claim.data().isForRealPvc()) {
-            // The provisioner needs the name.
-            part.swap.planned().ifPresent(part.swap::delete);
-        }
-        filler.add(part.claim);
-    }
-
-    private void swapIn(Part part, String volume) {
-        run.leases.require(part.entry.namespace());
-        if (part.swap
+    private void bind(VolumeTask task, String volume) {
+        run.leases.require(task.key().namespace());
+        if (task.swap()
                 .planned()
                 .filter(pvc -> !DataMarks.volumeName(pvc).equals(volume))
                 .isPresent()) {
-            stopAgain(part, volume);
+            stopAgain(task, volume);
         }
-        part.swap.bindTo(volume);
+        task.swap().bindTo(volume);
         // Files that have survived must outlast an undo, which releases a volume that is not claimed.
-        if (!isKept(part) || !part.entry.has(PlannedData.Use.RESERVE)) {
-            objects.updateVolume(volume, VolumeBodies::restorePolicy);
+        if (!isKept(task) || !task.entry.has(PlannedData.Use.RESERVE)) {
+            run.objects.updateVolume(volume, VolumeBodies::restorePolicy);
         }
-        finish(part);
     }
 
     /** GitOps may have started a workload during the fill. If its Pod runs, the old volume is not lost after all. */
-    private void stopAgain(Part part, String volume) {
-        requireNotMovedInUse(part);
-        for (KubeObject pod : VolumeUsers.pods(objects.target().source(), part.entry.target())) {
-            if (part.entry.has(PlannedData.Use.IF_LOST)
+    private void stopAgain(VolumeTask task, String volume) {
+        List<VolumeStep> steps = VolumeStep.of(task.entry);
+        if (steps.contains(VolumeStep.REQUIRE_STOPPED)) {
+            requireStopped(task);
+        }
+        for (KubeObject pod : VolumeUsers.pods(run.objects.target().source(), task.key())) {
+            if (steps.contains(VolumeStep.MOUNT_OLD)
                     && pod.tree().at("/status/phase").asText().equals("Running")) {
-                ReservedVolumes.release(objects, volume);
-                run.journal.writeDataStep(part.number, DataStep.WRITTEN, NullNode.getInstance());
+                ReservedVolumes.release(run.objects, volume);
+                run.journal.writeDataStep(task.number, DataStep.WRITTEN, NullNode.getInstance());
                 throw VolumeOverwriter.cameBack(pod);
             }
         }
-        part.inPlace.findUsers();
-        part.inPlace.stop();
-        part.inPlace.awaitStopped();
+        task.inPlace.findUsers();
+        task.inPlace.stop();
+        task.inPlace.awaitStopped();
     }
 
-    private void requireNotMovedInUse(Part part) {
-        if (part.entry.has(PlannedData.Use.MOVE)) {
-            VolumeUsers.of(objects.target().source(), part.entry.target()).running().stream()
-                    .findFirst()
-                    .ifPresent(user -> {
-                        throw VolumeOverwriter.cameBack(user);
-                    });
-        }
-    }
-
-    private void swapBack(Part part) {
-        String previous = part.replacement.volumeName();
+    void bindPrevious(VolumeTask task) {
+        releaseOther(new ReservedVolumes(run.objects.target().source()), task);
+        String previous = task.replacement().volumeName();
         if (!previous.isEmpty()) {
-            part.inPlace.unmount();
-            part.swap.bindTo(previous);
-            objects.updateVolume(previous, volume -> {
+            task.inPlace.unmount();
+            task.swap().bindTo(previous);
+            run.objects.updateVolume(previous, volume -> {
                 VolumeBodies.restorePolicy(volume);
                 // The next backup must not take its older files for a loss.
                 DataMarks.annotations(volume).put(DataMarks.RESTORED_BY, run.id);
             });
         }
-        finish(part);
     }
 
-    private boolean isKept(Part part) {
-        return run.journal.progress().dataStep(part.number, DataStep.KEPT).isPresent();
+    private static boolean isKept(VolumeTask task) {
+        return task.journaled(DataStep.KEPT).isPresent();
     }
 
     /** Whether a volume has got files from the backup. */
-    private boolean isRestored(Part part) {
-        return !isKept(part)
-                && run.journal
-                        .progress()
-                        .dataStep(part.number, DataStep.WRITTEN)
-                        .isPresent()
-                && part.claim.data().files().filter(files -> files.bytes() > 0).isPresent();
+    private static boolean isRestored(VolumeTask task) {
+        return !isKept(task)
+                && task.journaled(DataStep.WRITTEN).isPresent()
+                && task.entry
+                        .data()
+                        .flatMap(PlannedData::files)
+                        .filter(files -> files.bytes() > 0)
+                        .isPresent();
     }
 
     /** An application can destroy newer files that its older ones do not know. So this fails once, and a resume is the user's decision. */
-    private void requireOneAge(Part part, VolumeUsers users) {
-        List<Part> ofPod = all.stream()
-                .filter(other -> other.entry.has(PlannedData.Use.IF_LOST) && users.sharesPodWith(other.entry.target()))
+    private void requireOneAge(VolumeTask task, VolumeUsers users) {
+        List<VolumeTask> ofPod = tasks.all.stream()
+                .filter(other -> other.entry.has(PlannedData.Use.IF_LOST) && users.sharesPodWith(other.key()))
                 .toList();
-        String restored = names(ofPod.stream().filter(this::isRestored));
-        String kept = names(ofPod.stream().filter(this::isKept));
+        String restored = names(ofPod.stream().filter(VolumeReplacer::isRestored));
+        String kept = names(ofPod.stream().filter(VolumeReplacer::isKept));
         if (!restored.isEmpty()
                 && !kept.isEmpty()
-                && run.journal.progress().dataStep(part.number, DataStep.MIXED).isEmpty()) {
-            run.journal.writeDataStep(part.number, DataStep.MIXED, TextNode.valueOf(kept));
-            throw new DataFailure(RestoreMessage.DATA_MIXED, restored, kept, part.entry.namespace(), header.origin());
+                && task.journaled(DataStep.MIXED).isEmpty()) {
+            run.journal.writeDataStep(task.number, DataStep.MIXED, TextNode.valueOf(kept));
+            throw new DataFailure(
+                    RestoreMessage.DATA_MIXED, restored, kept, task.key().namespace(), header.origin());
         }
     }
 
-    private static String names(Stream<Part> parts) {
-        return parts.map(part -> part.entry.name()).collect(Collectors.joining(" "));
+    private static String names(Stream<VolumeTask> some) {
+        return some.map(task -> task.entry.name()).collect(Collectors.joining(" "));
     }
 
     /** Starts the workloads that wait for no other PVC. The result comes last, so a resumed restore starts them too. */
-    private void finish(Part part) {
-        ObjectKey key = part.entry.target();
-        run.leases.require(key.namespace());
-        part.inPlace.unmount();
-        Optional<KubeObject> pvc = objects.find(key);
+    void start(VolumeTask task) {
+        task.skip(VolumeStep.START);
+        run.leases.require(task.key().namespace());
+        task.inPlace.unmount();
+        Optional<KubeObject> pvc = run.objects.find(task.key());
         String incomplete = pvc.map(DataMarks::incompleteSince).orElse("");
         if (!incomplete.isEmpty()) {
             throw new DataFailure(RestoreMessage.DATA_INCOMPLETE, incomplete);
         }
-        requireOneAge(part, part.inPlace.readUsers());
+        requireOneAge(task, task.inPlace.readUsers());
         // Another PVC of this restore may be missing only for the moment.
-        Predicate<ObjectKey> exists =
-                other -> all.stream().anyMatch(each -> each.entry.target().equals(other))
-                        || objects.find(other).isPresent();
-        part.inPlace.start(exists);
-        Outcome outcome = part.entry.has(PlannedData.Use.RESERVE) ? Outcome.CREATED : Outcome.CHANGED;
-        boolean isSame = isKept(part) && part.swap.planned().isPresent();
-        open.remove(part);
+        task.inPlace.start(
+                other -> tasks.all.stream().anyMatch(each -> each.key().equals(other))
+                        || run.objects.find(other).isPresent());
+        Outcome outcome = task.entry.has(PlannedData.Use.RESERVE) ? Outcome.CREATED : Outcome.CHANGED;
+        boolean isSame = isKept(task) && task.swap().planned().isPresent();
         run.journal.writeResult(EntryResult.done(
-                part.number, isSame ? Outcome.SAME : outcome, pvc.orElse(part.claim.original()), List.of()));
+                task.number,
+                isSame ? Outcome.SAME : outcome,
+                pvc.orElseGet(() -> task.claim().original()),
+                List.of()));
     }
 }

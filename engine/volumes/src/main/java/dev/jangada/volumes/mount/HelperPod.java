@@ -4,20 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Backoff;
 import dev.jangada.hosts.CommandResult;
-import dev.jangada.kube.cluster.storage.PodTemplates;
+import dev.jangada.kube.cluster.storage.HelperPods;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Set;
 
 /** A Pod that does nothing, so that the kubelet mounts PVCs on a node. Closing it deletes the Pod. */
 public final class HelperPod implements AutoCloseable {
     /** Enough to provision and attach a volume on common storage. */
     public static final Duration START_TIMEOUT = Duration.ofMinutes(5);
-
-    /** The kubelet pulls images only after it has mounted the volumes, so a Pod without its image serves as well. */
-    private static final Set<String> WAITING_AFTER_MOUNT = Set.of("ErrImagePull", "ImagePullBackOff");
 
     private final VolumeApi api;
     private final HelperPodSpec spec;
@@ -37,21 +33,8 @@ public final class HelperPod implements AutoCloseable {
      * @throws Problem if the API server refuses it
      */
     public static HelperPod create(TemporaryObjects temporary, NodeHosts hosts, HelperPodSpec spec) {
-        return new HelperPod(
-                temporary, spec, createPod(temporary, spec.manifest(hosts, hosts.draining(temporary.api()))));
-    }
-
-    /** Creates the Pod of a manifest. If a LimitRange refuses its resources, it gets the defaults of the LimitRange. */
-    private static ObjectNode createPod(TemporaryObjects temporary, ObjectNode manifest) {
-        try {
-            return temporary.create(VolumeApi.POD, manifest);
-        } catch (Problem refusal) {
-            if (!PodTemplates.isRefusalOfLimitRange(String.valueOf(refusal.getMessage()))) {
-                throw refusal;
-            }
-            manifest.withObject("/spec/containers/0").remove("resources");
-            return temporary.create(VolumeApi.POD, manifest);
-        }
+        ObjectNode manifest = spec.manifest(hosts, hosts.draining(temporary.api()));
+        return new HelperPod(temporary, spec, HelperPods.create(manifest, pod -> temporary.create(VolumeApi.POD, pod)));
     }
 
     /** The Pod as it was last seen. After {@link #awaitMounted}, it has its node. */
@@ -69,7 +52,7 @@ public final class HelperPod implements AutoCloseable {
                 TemporaryObjects.POLLING_BACKOFF.withLimit(timeout).start();
         while (true) {
             pod = api.refresh(VolumeApi.POD, pod).orElseThrow(this::ended);
-            if (Pods.isRunning(pod) || WAITING_AFTER_MOUNT.contains(Pods.waitingReason(pod))) {
+            if (HelperPods.hasMounted(pod)) {
                 return;
             }
             if (Pods.isFinished(pod) || pauses.isOver()) {

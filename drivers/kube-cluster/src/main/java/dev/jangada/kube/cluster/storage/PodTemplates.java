@@ -166,9 +166,4 @@ public final class PodTemplates {
                 .anyMatch(condition -> condition.path("type").asText().matches("Complete|Failed")
                         && condition.path("status").asText().equals("True"));
     }
-
-    /** Whether a message says that a LimitRange refuses the resources of a Pod. Source: the LimitRanger admission plugin. */
-    public static boolean isRefusalOfLimitRange(String message) {
-        return message.matches("(?s).* (usage|request ratio) per (Container|Pod) .*");
-    }
 }
