@@ -48,6 +48,14 @@ public final class HostDrills {
 
     /** The same, but returns the whole report. */
     JsonNode passedReport(String... options) {
+        // In a new cluster, the controller manager has yet to pass the rules of view and edit on to admin.
+        Wait.until(
+                TIMEOUT,
+                () -> cluster.api()
+                        .get("/apis/rbac.authorization.k8s.io/v1/clusterroles/admin")
+                        .toString()
+                        .contains("pods/log"),
+                () -> new IllegalStateException("the ClusterRoles are not aggregated"));
         List<Object> before = etcdState();
 
         CliResult result = jangada.run(words(options));
