@@ -51,6 +51,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("release")
 @Tag("volume-restore")
 @Standalone
+@Timeout(900)
 final class LostWorkstationTest extends VolumeDataTarget {
 
     private static final EncryptionKey KEY = EncryptionKey.random();
@@ -79,7 +80,6 @@ final class LostWorkstationTest extends VolumeDataTarget {
     @ParameterizedTest
     @EnumSource(names = "OVERWRITE", mode = EnumSource.Mode.EXCLUDE)
     @Tag("nightly")
-    @Timeout(900)
     void everyOtherModeIsFinishedOrUndoneAfterEachStep(Mode mode) {
         loseAfterEachStep(mode);
     }
