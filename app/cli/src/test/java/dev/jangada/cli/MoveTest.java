@@ -235,12 +235,12 @@ final class MoveTest {
     void aKilledRestoreIsFinishedOrUndoneByTheAdviceOfAnotherMachine() throws Exception {
         Shop shop = install("taken", 40);
         String backedUp = shop.uploads(CHECKSUM);
-        user.must("jangada backup create -n taken --cluster old");
+        user.must("jangada backup create --cluster old");
         for (String way : List.of("resume", "undo")) {
             shop.uploads("for file in file-*; do echo " + way + " >>$file; done");
             String current = shop.uploads(CHECKSUM);
             try (ChildJvm process =
-                    user.start("jangada volumes restore uploads -n taken --from backup:@now --cluster old --yes")) {
+                    user.start("jangada volumes restore uploads -n taken --from backup:latest --cluster old --yes")) {
                 process.await(
                         () -> source.kubectl("get", "--namespace=taken", "pvc/uploads", "--output=yaml")
                                 .contains("incomplete-data"),

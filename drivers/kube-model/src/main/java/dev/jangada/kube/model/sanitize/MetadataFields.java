@@ -64,6 +64,9 @@ final class MetadataFields {
             return;
         }
         metadata.remove(ASSIGNED);
+        if (tree.path("kind").asText().equals(SanitizedKinds.PERSISTENT_VOLUME_CLAIM.kind())) {
+            Ownership.dropOwnersOfAStop(metadata);
+        }
         Ownership.toAnnotation(metadata);
         if (metadata.path("annotations") instanceof ObjectNode annotations) {
             annotations.remove(NOTES);

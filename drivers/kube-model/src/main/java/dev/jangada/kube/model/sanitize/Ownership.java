@@ -43,6 +43,16 @@ final class Ownership {
         });
     }
 
+    /** While Jangada stops a StatefulSet, its PVCs can belong to their Namespace and to an ending Pod. A copy must belong to neither. */
+    static void dropOwnersOfAStop(ObjectNode metadata) {
+        if (metadata.path("ownerReferences") instanceof ArrayNode owners
+                && owners.valueStream()
+                        .anyMatch(owner -> owner.path("kind").asText().equals("Namespace")
+                                && owner.path("name").equals(metadata.path("namespace")))) {
+            owners.removeIf(owner -> owner.path("kind").asText().matches("Namespace|Pod"));
+        }
+    }
+
     /** Moves the owner references to the annotation, and replaces an annotation of an earlier restore. */
     static void toAnnotation(ObjectNode metadata) {
         if (!(metadata.remove("ownerReferences") instanceof ArrayNode references) || references.isEmpty()) {

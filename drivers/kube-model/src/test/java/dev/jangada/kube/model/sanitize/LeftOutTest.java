@@ -6,8 +6,10 @@ import static dev.jangada.kube.model.sanitize.SanitizedYaml.expect;
 import static dev.jangada.kube.model.sanitize.SanitizedYaml.sanitizer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.BuiltinKinds;
 import dev.jangada.kube.model.GroupKind;
+import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.SanitizeOptions;
@@ -190,6 +192,20 @@ class LeftOutTest {
                 .isInstanceOf(Kept.class);
         assertThat(apply(WITH_SYSTEM, "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: kube-system}}"))
                 .isInstanceOf(Kept.class);
+    }
+
+    @Test
+    void aPvcThatIsReadDuringAStopKeepsOnlyItsLastingOwners() {
+        KubeObject pvc = object(
+                "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, namespace: shop, ownerReferences: ["
+                        + "{apiVersion: v1, kind: Namespace, name: shop}, {apiVersion: v1, kind: Pod, name: db-0},"
+                        + " {apiVersion: apps/v1, kind: StatefulSet, name: db}]}}");
+        ObjectNode tree = pvc.tree();
+
+        MetadataFields.sanitize(tree);
+
+        assertThat(Ownership.references(tree.path("metadata")).findValuesAsText("kind"))
+                .containsExactly("StatefulSet");
     }
 
     @Test
