@@ -156,7 +156,6 @@ final class MoveTest {
                 }));
         assertThat(before.uploads(CHECKSUM)).isEqualTo(files);
         assertThat(rows(before)).isGreaterThanOrEqualTo(confirmed);
-        before.install("config=second,replicas=2");
 
         assertThat(user.must(page.get(1))).contains("will be overwritten");
         assertThat(after.uploads(CHECKSUM)).isEqualTo(files);
@@ -229,6 +228,7 @@ final class MoveTest {
                 assertThat(before.uploads(CHECKSUM)).isEqualTo(at == 3 ? newer : files);
             }
         }
+        before.install("replicas=2");
     }
 
     @Test

@@ -618,5 +618,7 @@ final class WorkloadDrillTest {
         run("backup", "create", "--volumes");
         run("backup", "drill", "--workloads=two");
         assertThat(outcomes(lastDrill())).containsEntry("two/two.pod", "started: not-in-dump dump-loaded");
+        // Its second server would leave the backups of later tests unprotected.
+        lab.kubectl("annotate", "pod", "two", "-n", "two", "jangada.dev/pause-");
     }
 }
