@@ -3,6 +3,7 @@ package dev.jangada.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.ChildJvm;
 import dev.jangada.lab.CommandResult;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -271,9 +273,10 @@ final class MoveTest {
         for (VolumeLab lab : List.of(source, target)) {
             for (JsonNode lease : lab.cluster().api().get(path).path("items")) {
                 // The server would ignore a change of the time alone.
-                lease.withObject("/metadata/managedFields/0")
-                        .put("time", "2020-01-01T00:00:00Z")
-                        .put("manager", "earlier");
+                lease.at("/metadata/managedFields")
+                        .forEach(entry -> ((ObjectNode) entry)
+                                .put("time", "2020-01-01T00:00:00Z")
+                                .put("manager", "earlier-" + UUID.randomUUID()));
                 lab.cluster().api().put(path + "/" + lease.at("/metadata/name").asText(), lease);
             }
         }

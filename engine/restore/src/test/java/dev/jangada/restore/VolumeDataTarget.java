@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -196,9 +197,10 @@ abstract class VolumeDataTarget extends RestoreTarget {
     /** Moves the server's time of the last renewals into the past. The server would ignore a change of the time alone. */
     void expire(String namespace) {
         for (JsonNode lease : leases(namespace)) {
-            lease.withObject("/metadata/managedFields/0")
-                    .put("time", "2020-01-01T00:00:00Z")
-                    .put("manager", "earlier");
+            lease.at("/metadata/managedFields")
+                    .forEach(entry -> ((ObjectNode) entry)
+                            .put("time", "2020-01-01T00:00:00Z")
+                            .put("manager", "earlier-" + UUID.randomUUID()));
             lease.withObject("/metadata").remove("resourceVersion");
             api.patch(leasesPath(namespace) + "/" + lease.at("/metadata/name").asText(), lease);
         }
