@@ -263,7 +263,7 @@ final class MoveTest {
                 assertThat(each.run("jangada status --cluster old").stdout()).doesNotContain("restore was interrupted");
             }
         }
-        assertThat(user.must("jangada backup list --cluster old")).doesNotContain("in use by the restore");
+        assertThat(user.must("jangada backup list --cluster old")).doesNotContainPattern("restore \\d{8}-");
         shop.install("replicas=2");
     }
 
