@@ -117,6 +117,30 @@ final class RestoreTest {
         assertThat(lab.describe(copy)).containsExactlyElementsOf(lab.describe(volume));
     }
 
+    @Test
+    void removesTheAttributesThatADirectoryHasGot() {
+        String set = "python3 -c \"import os; os.setxattr('%s', 'user.%s', b'1')\"";
+        String volume = lab.newDirectory("mkdir -p bucket/below same; echo a >bucket/below/file; echo b >same/file; "
+                + set.formatted("same", "kept"));
+        List<String> before = lab.describe(volume);
+        Backup backup = lab.backup(volume);
+        lab.sh(volume, set.formatted("bucket", "policy"));
+
+        RestoredTree restored = backup.restore().toDirectory(lab.at(volume), Existing.REPLACE);
+
+        assertThat(lab.describe(volume)).containsExactlyElementsOf(before);
+        assertThat(restored.writtenFiles()).isOne();
+        assertThat(restored.inexact().examples()).isEmpty();
+
+        lab.sh(volume, set.formatted(".", "policy"));
+        assertThat(backup.restore()
+                        .toDirectory(lab.at(volume), Existing.REPLACE)
+                        .inexact()
+                        .count())
+                .as("the root cannot be created again")
+                .isOne();
+    }
+
     /** A write through a mapping changes no time, as a disk fault does not. */
     @Test
     void writesAFileWhoseTimesHideItsDamage() throws IOException {

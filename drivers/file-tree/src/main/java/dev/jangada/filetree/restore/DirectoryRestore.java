@@ -8,6 +8,7 @@ import dev.jangada.filetree.entry.Entries;
 import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.EntrySpool;
 import dev.jangada.filetree.entry.SortedEntries;
+import dev.jangada.filetree.entry.Spool;
 import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.filetree.remote.Listing;
 import dev.jangada.filetree.remote.RemoteDirectory;
@@ -47,6 +48,7 @@ final class DirectoryRestore implements AutoCloseable {
     private final UntouchedFiles untouched;
     private final RightFiles right;
     private final LostOwners lostOwners = new LostOwners();
+    private final UserAttributes attributes = new UserAttributes();
     private final Tally tally = new Tally();
     private final HardLinks links = new HardLinks();
 
@@ -91,8 +93,18 @@ final class DirectoryRestore implements AutoCloseable {
 
     /** Plans, and fails if the result does not fit. Returns whether it fits only with all holes of its sparse files. */
     boolean planWithinSpace() {
-        try (var listed = new EntrySpool(scratch)) {
-            join(Entries.NONE, (_, _) -> {}, listed::add);
+        try (var listed = new EntrySpool(scratch);
+                var directories = new Spool(scratch)) {
+            join(Entries.NONE, (_, _) -> {}, found -> {
+                listed.add(found);
+                if (found.isDirectory()
+                        && selection.contains(found.path())
+                        && !isUntouched(found)
+                        && found.path().fitsSystemCalls()) {
+                    directories.writeName(found.path());
+                }
+            });
+            attributes.read(remote, directories, selection);
             if (!untouched.isTrusted() && listed.open().anyMatch(Entry::isFile)) {
                 selection
                         .entries()
@@ -236,7 +248,7 @@ final class DirectoryRestore implements AutoCloseable {
 
     /** Whether an entry on the host must be deleted before that of the backup can be written. */
     private boolean isInTheWay(Entry entry, Entry found, boolean hasOtherType) {
-        if (entry.path().isRoot() || aboveUntouched.contains(entry.path())) {
+        if (mustStay(entry.path())) {
             if (hasOtherType) {
                 throw remote.script()
                         .problem(
@@ -246,7 +258,14 @@ final class DirectoryRestore implements AutoCloseable {
             }
             return false;
         }
-        return hasOtherType || isInDeleted(entry.path()) || !changes.canSetOwner(entry, found);
+        return hasOtherType
+                || isInDeleted(entry.path())
+                || !changes.canSetOwner(entry, found)
+                || (attributes.exceed(entry) && attributes.mayDelete(entry));
+    }
+
+    private boolean mustStay(TreePath directory) {
+        return directory.isRoot() || aboveUntouched.contains(directory);
     }
 
     private boolean isInDeleted(TreePath path) {
@@ -324,7 +343,8 @@ final class DirectoryRestore implements AutoCloseable {
             tally.otherOwner(entry);
             lostOwners.add(entry, listed.orElseThrow());
         } else if (entry.state() != Entry.State.SKIPPED
-                && !(hasSameMetadata(node, found.get()) && keptAttributes(node, extraction))) {
+                && (!(hasSameMetadata(node, found.get()) && keptAttributes(node, extraction))
+                        || (attributes.exceed(entry) && (mustStay(entry.path()) || !attributes.mayDelete(entry))))) {
             tally.inexact(entry);
         }
     }
