@@ -462,7 +462,7 @@
           <version>3.7.0</version>
           <configuration>
             <jvm>${maven.multiModuleProjectDirectory}/lab/test-jvm/bin/java</jvm>
-            <argLine>@{jacoco.argLine} ${test.memory} -XX:+UseSerialGC ${test.compiler} --enable-native-access=ALL-UNNAMED -Djangada.test.weakKeys=true -Djangada.test.statusTimeout=60 -Duser.language=en -Dfile.encoding=UTF-8</argLine>
+            <argLine>@{jacoco.argLine} ${test.memory} -XX:+UseSerialGC ${test.compiler} --enable-native-access=ALL-UNNAMED --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED -Djangada.test.weakKeys=true -Djangada.test.statusTimeout=60 -Duser.language=en -Dfile.encoding=UTF-8</argLine>
             <excludedGroups>${test.excluded.nightly},${test.excluded.root}</excludedGroups>
             <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
             <environmentVariables>

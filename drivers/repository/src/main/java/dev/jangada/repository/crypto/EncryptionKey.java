@@ -80,7 +80,11 @@ public final class EncryptionKey {
     }
 
     public byte[] encrypt(byte[] plain) {
-        int length = plain.length;
+        return encrypt(plain, plain.length);
+    }
+
+    /** Encrypts the first bytes of an array. */
+    public byte[] encrypt(byte[] plain, int length) {
         byte[] encrypted = new byte[length + OVERHEAD];
         byte[] iv = randomBytes(IV);
         System.arraycopy(iv, 0, encrypted, 0, IV);

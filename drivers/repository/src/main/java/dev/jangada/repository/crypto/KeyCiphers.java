@@ -20,7 +20,7 @@ final class KeyCiphers {
     static final int IV = 16;
     static final int MAC = 16;
     /** The JIT compiles a loop over small pieces much sooner than a single pass over a large array. */
-    private static final int PIECE = 16 << 10;
+    static final int PIECE = 16 << 10;
 
     private final SecretKeySpec encryption;
     private final Cipher counterMode;
@@ -60,6 +60,9 @@ final class KeyCiphers {
         try {
             byte[] key = Arrays.copyOf(macR, 2 * MAC);
             nonceCipher.doFinal(nonce, 0, MAC, key, MAC);
+            if (length >= PIECE && JdkPoly1305.IS_FASTER) {
+                return JdkPoly1305.mac(key, text, at, length);
+            }
             poly.init(new KeyParameter(key));
             poly.update(text, at, length);
             byte[] mac = new byte[MAC];

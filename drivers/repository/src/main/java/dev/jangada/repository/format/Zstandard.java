@@ -10,6 +10,7 @@ import dev.jangada.repository.damage.DamageMessage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Objects;
@@ -96,11 +97,11 @@ public final class Zstandard {
         return context.compress(plain);
     }
 
-    /** Compresses data; empty if that does not make it shorter. */
-    public static Optional<byte[]> compressIfShorter(byte[] plain) {
+    /** Compresses data into the beginning of a new array; empty if that does not make it shorter. */
+    public static Optional<ByteBuffer> compressIfShorter(byte[] plain) {
         byte[] buffer = new byte[Math.toIntExact(Zstd.compressBound(plain.length))];
         int length = withContext(context -> context.compress(buffer, plain));
-        return length < plain.length ? Optional.of(Arrays.copyOf(buffer, length)) : Optional.empty();
+        return length < plain.length ? Optional.of(ByteBuffer.wrap(buffer, 0, length)) : Optional.empty();
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.jangada.repository.format.BlobType;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Zstandard;
 import dev.jangada.repository.index.MasterIndex;
+import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -74,10 +75,11 @@ public final class BlobWriter {
     /** Compresses, encrypts and saves a reserved blob. */
     public void saveReserved(Blob blob, byte[] plain) {
         // restic's prune would rewrite uncompressed trees every time; data may stay uncompressed.
-        Optional<byte[]> compressed = blob.type() == BlobType.TREE
-                ? Optional.of(Zstandard.compress(plain))
+        Optional<ByteBuffer> compressed = blob.type() == BlobType.TREE
+                ? Optional.of(ByteBuffer.wrap(Zstandard.compress(plain)))
                 : plain.length == 0 ? Optional.empty() : Zstandard.compressIfShorter(plain);
-        byte[] encrypted = files.key().encrypt(compressed.orElse(plain));
+        ByteBuffer stored = compressed.orElseGet(() -> ByteBuffer.wrap(plain));
+        byte[] encrypted = files.key().encrypt(stored.array(), stored.limit());
         newBytes.addAndGet(plain.length);
         add(blob, encrypted, compressed.isPresent() ? plain.length : 0);
     }

@@ -43,10 +43,11 @@ final class PackBuilder {
      */
     void add(Blob blob, byte[] encrypted, int plainLength) {
         blobs.add(new PackedBlob(blob, length, encrypted.length, plainLength));
-        if (slab.size() + encrypted.length > SLAB) {
+        boolean isLarge = encrypted.length > SLAB / 8;
+        if (isLarge || slab.size() + encrypted.length > SLAB) {
             endSlab();
         }
-        if (encrypted.length > SLAB) {
+        if (isLarge) {
             segments.add(encrypted);
         } else {
             slab.writeBytes(encrypted);
