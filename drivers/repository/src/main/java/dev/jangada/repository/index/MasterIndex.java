@@ -6,6 +6,7 @@ import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.BlobType;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.PackedBlob;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -21,16 +22,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The index of a whole repository in memory: which blob is in which pack. Contains only what is stored. A
- * blob can be in several packs. Thread-safe. Takes 60 to 64 bytes a blob, and briefly four to eight more while it
- * grows.
+ * The index of a whole repository: which blob is in which pack. Contains only what is stored. A blob can be in several
+ * packs. Thread-safe. Takes 60 to 64 bytes a blob; what exceeds an eighth of the heap is in {@link IndexPages}' files.
  */
 public final class MasterIndex {
 
     private static final int NONE = -1;
-    /** Number of longs in an ID. */
-    private static final int WORDS = 4;
-
     private static final int FIELDS = 6;
     private static final int PACK = 0;
     private static final int OFFSET = 1;
@@ -46,8 +43,13 @@ public final class MasterIndex {
 
     private static final int PAGE = 1 << PAGE_BITS;
 
-    private final List<long[]> ids = new ArrayList<>();
-    private final List<int[]> fields = new ArrayList<>();
+    private static final int ENTRY_BYTES = Id.BYTES + FIELDS * Integer.BYTES;
+
+    /** Beyond this, the chains get longer instead, so that the heap stays bounded. */
+    private static final int MAX_HEADS = 1 << 23;
+
+    private final IndexPages memory;
+    private final List<ByteBuffer> pages = new ArrayList<>();
     private int[] heads = new int[PAGE];
     private int count;
 
@@ -62,6 +64,11 @@ public final class MasterIndex {
 
     /** Creates an empty index. */
     public MasterIndex() {
+        this(Runtime.getRuntime().maxMemory() / 8);
+    }
+
+    MasterIndex(long heapBytes) {
+        memory = new IndexPages(PAGE * ENTRY_BYTES, heapBytes);
         Arrays.fill(heads, NONE);
     }
 
@@ -134,20 +141,19 @@ public final class MasterIndex {
     }
 
     private void addEntry(int pack, PackedBlob packed) {
-        if (count == ids.size() * PAGE) {
-            ids.add(new long[PAGE * WORDS]);
-            fields.add(new int[PAGE * FIELDS]);
+        if (count == pages.size() * PAGE) {
+            pages.add(memory.next());
         }
-        if (count == heads.length) {
+        if (count == heads.length && count < MAX_HEADS) {
             rehash();
         }
         Id id = packed.blob().id();
-        long[] words = ids.get(count >>> PAGE_BITS);
-        int at = (count & PAGE - 1) * WORDS;
-        words[at] = id.a();
-        words[at + 1] = id.b();
-        words[at + 2] = id.c();
-        words[at + 3] = id.d();
+        int at = start(count);
+        page(count)
+                .putLong(at, id.a())
+                .putLong(at + 8, id.b())
+                .putLong(at + 16, id.c())
+                .putLong(at + 24, id.d());
         int slot = slot(id.a());
         set(count, PACK, pack);
         set(count, OFFSET, Math.toIntExact(packed.offset()));
@@ -161,28 +167,37 @@ public final class MasterIndex {
         count++;
     }
 
+    private ByteBuffer page(int entry) {
+        return pages.get(entry >>> PAGE_BITS);
+    }
+
+    private static int start(int entry) {
+        return (entry & PAGE - 1) * ENTRY_BYTES;
+    }
+
     private int field(int entry, int field) {
-        return fields.get(entry >>> PAGE_BITS)[(entry & PAGE - 1) * FIELDS + field];
+        return page(entry).getInt(start(entry) + Id.BYTES + field * Integer.BYTES);
     }
 
     private void set(int entry, int field, int value) {
-        fields.get(entry >>> PAGE_BITS)[(entry & PAGE - 1) * FIELDS + field] = value;
+        page(entry).putInt(start(entry) + Id.BYTES + field * Integer.BYTES, value);
+    }
+
+    /** One of the four parts of an entry's ID. */
+    private long word(int entry, int word) {
+        return page(entry).getLong(start(entry) + word * Long.BYTES);
     }
 
     private Id id(int entry) {
-        long[] words = ids.get(entry >>> PAGE_BITS);
-        int at = (entry & PAGE - 1) * WORDS;
-        return new Id(words[at], words[at + 1], words[at + 2], words[at + 3]);
+        return new Id(word(entry, 0), word(entry, 1), word(entry, 2), word(entry, 3));
     }
 
     private boolean isOf(int entry, Blob blob) {
         Id id = blob.id();
-        long[] words = ids.get(entry >>> PAGE_BITS);
-        int at = (entry & PAGE - 1) * WORDS;
-        return words[at] == id.a()
-                && words[at + 1] == id.b()
-                && words[at + 2] == id.c()
-                && words[at + 3] == id.d()
+        return word(entry, 0) == id.a()
+                && word(entry, 1) == id.b()
+                && word(entry, 2) == id.c()
+                && word(entry, 3) == id.d()
                 && field(entry, LENGTH) >= 0 == (blob.type() == BlobType.DATA);
     }
 
@@ -190,7 +205,7 @@ public final class MasterIndex {
         heads = new int[heads.length * 2];
         Arrays.fill(heads, NONE);
         for (int entry = 0; entry < count; entry++) {
-            int slot = slot(ids.get(entry >>> PAGE_BITS)[(entry & PAGE - 1) * WORDS]);
+            int slot = slot(word(entry, 0));
             set(entry, NEXT, heads[slot]);
             heads[slot] = entry;
         }

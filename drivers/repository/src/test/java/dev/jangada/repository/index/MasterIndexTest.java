@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("gate")
 @Tag("repository")
@@ -24,11 +25,13 @@ class MasterIndexTest {
         return Id.of(new byte[] {(byte) which, (byte) (which >>> 8), (byte) (which >>> 16)});
     }
 
-    @Test
-    void itFindsWhatAMapWouldFind() {
+    /** All entries in the heap, only the first page of them, and none. */
+    @ParameterizedTest
+    @ValueSource(longs = {1L << 30, 250_000, 0})
+    void itFindsWhatAMapWouldFind(long heapBytes) {
         long seed = Long.getLong("jangada.seed", 1);
         var random = new Random(seed);
-        var index = new MasterIndex();
+        var index = new MasterIndex(heapBytes);
         Map<Blob, Set<BlobLocation>> expected = new HashMap<>();
         Map<Id, List<PackedBlob>> packs = new HashMap<>();
         for (int i = 0; i < 300; i++) {
