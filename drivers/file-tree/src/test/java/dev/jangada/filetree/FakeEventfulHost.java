@@ -97,7 +97,7 @@ final class FakeEventfulHost implements ConnectedHost {
         if (!action.equals(watched)) {
             return host.run(changed, output);
         }
-        if (action.equals("write") && maxBytes < Long.MAX_VALUE) {
+        if (List.of("write", "patch").contains(action) && maxBytes < Long.MAX_VALUE) {
             return host.run(
                     changed.withInput(() ->
                             new ByteArrayInputStream(command.input().open().readAllBytes(), 0, (int) maxBytes)),

@@ -35,7 +35,7 @@ final class ArchiveCursor implements AutoCloseable {
                 return entry.with(Entry.State.MISSING);
             }
             long size = entry.isFile() ? current.size() : 0;
-            return entry.withContent(size, content.member(tar, size), current.extendedAttributes());
+            return entry.withContent(size, content.member(tar, entry, size), current.extendedAttributes());
         } catch (IOException e) {
             throw command.readFailure();
         }

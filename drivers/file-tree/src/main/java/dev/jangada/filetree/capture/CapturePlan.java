@@ -63,7 +63,7 @@ final class CapturePlan {
         pendingEntries++;
         pendingBytes += entry.node().size();
         hasCoarseTimes |= changed.equals(Instant.ofEpochSecond(changed.getEpochSecond()));
-        return stored.isPresent() ? entry.with(Entry.State.MODIFIED) : entry;
+        return stored.map(entry::after).orElse(entry);
     }
 
     private void changed(Entry entry) {

@@ -2,6 +2,9 @@ package dev.jangada.filetree.capture;
 
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.entry.ByteProgress;
+import dev.jangada.filetree.entry.Cuts;
+import dev.jangada.filetree.entry.Entry;
+import dev.jangada.filetree.entry.EntrySpool;
 import dev.jangada.filetree.entry.Pieces;
 import dev.jangada.filetree.remote.RemoteCommand;
 import dev.jangada.filetree.remote.RemoteFile;
@@ -17,13 +20,14 @@ import dev.jangada.repository.write.SnapshotWriter;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
 
@@ -37,24 +41,58 @@ final class ContentWriter {
 
     private final SnapshotWriter writer;
     private final ByteProgress progress;
+    private CutRules rules = new CutRules();
 
     ContentWriter(SnapshotWriter writer, ByteProgress progress) {
         this.writer = writer;
         this.progress = progress;
     }
 
-    /** Saves the current member of an archive. */
-    List<Id> member(TarReader tar, long size) throws IOException {
-        if (size > Chunker.MIN && size <= Pieces.LARGE_FILE_BYTES) {
-            return stream(tar, _ -> {});
+    /** Names the entries of the volume, before their content is saved. */
+    void expect(EntrySpool entries) {
+        rules = CutRules.of(entries);
+    }
+
+    /** Saves the current member of an archive, which has the given size. */
+    List<Id> member(TarReader tar, Entry entry, long size) throws IOException {
+        if (size <= Pieces.SMALL_BYTES) {
+            return size == 0 ? List.of() : List.of(save(read(tar, (int) size)));
         }
-        var ids = new ArrayList<Id>(1);
-        for (long left = size; left > 0; left -= Pieces.BYTES) {
-            int length = (int) Math.min(left, Pieces.BYTES);
-            ids.add(length == Pieces.BYTES && tar.skipHole(length) ? zeros() : piece(tar, length));
-            progress.advance(length);
+        var in = new PushbackInputStream(tar, SQLITE_HEADER.length);
+        byte[] header = in.readNBytes(SQLITE_HEADER.length);
+        in.unread(header);
+        boolean isDatabase = rules.isDatabase(entry) || Arrays.equals(header, SQLITE_HEADER);
+        if (!isDatabase && size <= Pieces.LARGE_FILE_BYTES) {
+            return size > Chunker.MIN ? stream(in, _ -> {}) : List.of(save(read(in, (int) size)));
+        }
+        CutRules.Layout layout = layout(size, entry.earlier(), isDatabase, entry.state() == Entry.State.MODIFIED);
+        Cuts cuts = layout.cuts();
+        var ids = new ArrayList<Id>();
+        for (int piece = 0; piece < cuts.count(); piece++) {
+            int length = cuts.length(piece);
+            Optional<Id> zeros = Pieces.zeros(length);
+            if (zeros.isPresent() && cuts.start(piece) >= header.length && tar.skipHole(length)) {
+                ids.add(stored(zeros.get()));
+                progress.advance(length);
+            } else {
+                save(read(in, length), cuts.start(piece), layout, ids);
+            }
         }
         return ids;
+    }
+
+    /** Decides where a large file is cut. */
+    CutRules.Layout layout(Entry file) {
+        return layout(file.node().size(), file.earlier(), rules.isDatabase(file), file.state() == Entry.State.MODIFIED);
+    }
+
+    /** @param earlier the blobs of the stored version; from one that is lost, the cuts are not known */
+    CutRules.Layout layout(long size, List<Id> earlier, boolean isDatabase, boolean isModified) {
+        int[] lengths = earlier.stream()
+                .mapToInt(this::length)
+                .takeWhile(length -> length > 0 && length <= Chunker.MAX)
+                .toArray();
+        return rules.layout(size, lengths, isDatabase, isModified);
     }
 
     /** Saves a stream in chunks that are cut by content, and reports their lengths. */
@@ -70,10 +108,12 @@ final class ContentWriter {
     }
 
     /** Whether the first piece is stored: then an interrupted backup, or a copy under another name, probably has more. */
-    boolean isPartlyStored(RemoteFile file) {
-        var first = new ArrayList<Id>();
-        file.hash(1, first::add);
-        return first.stream().anyMatch(id -> writer.hasBlob(Blob.data(id)));
+    boolean isPartlyStored(RemoteFile file, Cuts cuts) {
+        var first = new BitSet();
+        first.set(0, Math.min(1, cuts.count()));
+        var ids = new ArrayList<Id>();
+        file.hash(cuts, first, (id, _) -> ids.add(id));
+        return ids.stream().anyMatch(this::has);
     }
 
     /**
@@ -82,46 +122,76 @@ final class ContentWriter {
      * @param comparesHashes whether the host hashes all pieces first, so that only unknown ones are transferred
      * @throws CutShort if the host has sent less than the size of the file
      */
-    List<Id> pieces(RemoteFile file, boolean comparesHashes) throws CutShort {
-        var ids = new ArrayList<Id>();
-        var unknown = new BitSet();
-        unknown.set(0, file.pieces());
+    List<Id> pieces(RemoteFile file, CutRules.Layout layout, boolean comparesHashes) throws CutShort {
+        Cuts cuts = layout.cuts();
+        var known = new Id[cuts.count()];
+        BitSet unknown = cuts.all();
         if (comparesHashes) {
-            file.hash(file.pieces(), id -> {
-                if (writer.hasBlob(Blob.data(id.equals(Pieces.ZEROS_ID) ? zeros() : id))) {
-                    unknown.clear(ids.size());
-                    progress.advance(file.length(ids.size()));
+            file.hash(cuts, cuts.all(), (id, piece) -> {
+                // If the file has shrunk, a hash is of fewer bytes than expected.
+                if (length(id) == cuts.length(piece) && has(stored(id))) {
+                    known[piece] = id;
+                    unknown.clear(piece);
+                    progress.advance(cuts.length(piece));
                 }
-                ids.add(id);
             });
-            // If the file has shrunk, the last hash is of fewer bytes than expected.
-            unknown.set(Math.max(0, ids.size() - 1), ids.size());
         }
-        ids.addAll(Collections.nCopies(file.pieces() - ids.size(), Pieces.ZEROS_ID));
-        try (RemoteCommand read = file.read(unknown)) {
+        var ids = new ArrayList<Id>();
+        try (RemoteCommand command = file.read(cuts, unknown)) {
             try {
-                for (int piece = unknown.nextSetBit(0); piece >= 0; piece = unknown.nextSetBit(piece + 1)) {
-                    ids.set(piece, piece(read.output(), file.length(piece)));
-                    progress.advance(file.length(piece));
+                for (int piece = 0; piece < cuts.count(); piece++) {
+                    if (unknown.get(piece)) {
+                        save(read(command.output(), cuts.length(piece)), cuts.start(piece), layout, ids);
+                    } else {
+                        ids.add(known[piece]);
+                    }
                 }
             } catch (IOException e) {
-                throw new CutShort(read.readFailure());
+                throw new CutShort(command.readFailure());
             }
-            read.finish();
+            command.finish();
         }
         return ids;
     }
 
-    private Id piece(InputStream in, int length) throws IOException {
+    private byte[] read(InputStream in, int length) throws IOException {
         byte[] piece = new byte[length];
         if (in.readNBytes(piece, 0, length) < length) {
             throw new EOFException();
         }
-        return length == Pieces.BYTES && Pieces.isZero(piece, 0, length) ? zeros() : save(piece);
+        progress.advance(length);
+        return piece;
+    }
+
+    /** Saves a piece as one blob or as small ones, and appends their IDs. */
+    private void save(byte[] piece, long start, CutRules.Layout layout, List<Id> ids) {
+        int small = layout.smallBytes();
+        Id id = Pieces.zeros(piece.length)
+                .filter(_ -> Pieces.isZero(piece, 0, piece.length))
+                .map(this::stored)
+                .orElseGet(() -> Id.of(piece));
+        if (piece.length <= small || has(id) || !(start < layout.refinedBytes() || beginsAsStored(piece, small))) {
+            writer.save(Blob.data(id), piece);
+            ids.add(noted(id, piece));
+            return;
+        }
+        for (int from = 0; from < piece.length; ) {
+            int to = (int) Math.min(piece.length, from + small - (start + from) % small);
+            ids.add(save(Arrays.copyOfRange(piece, from, to)));
+            from = to;
+        }
+    }
+
+    /** A file that was renamed has no earlier version at its path, but may be stored in small pieces. */
+    private boolean beginsAsStored(byte[] piece, int small) {
+        return !Pieces.isZero(piece, 0, small) && has(Id.of(piece, small));
     }
 
     private Id save(byte[] data) {
-        Id id = writer.saveData(data);
+        return noted(writer.saveData(data), data);
+    }
+
+    private Id noted(Id id, byte[] data) {
         if (Arrays.mismatch(data, SQLITE_HEADER) == SQLITE_HEADER.length) {
             sqliteHeaders.add(id);
         }
@@ -134,8 +204,18 @@ final class ContentWriter {
                 && sqliteHeaders.contains(file.content().getFirst());
     }
 
-    private Id zeros() {
-        return writer.hasBlob(Blob.data(Pieces.ZEROS_ID)) ? Pieces.ZEROS_ID : writer.saveData(Pieces.ZEROS);
+    private boolean has(Id id) {
+        return writer.hasBlob(Blob.data(id));
+    }
+
+    /** 0 if the blob is unknown. */
+    private int length(Id id) {
+        return Math.max(Pieces.zeroLength(id), writer.length(id));
+    }
+
+    /** Saves a blob if it is one of zeros, which needs no data from the host. */
+    private Id stored(Id id) {
+        return Pieces.zeroLength(id) == 0 || has(id) ? id : writer.saveData(new byte[Pieces.zeroLength(id)]);
     }
 
     /** A file has shrunk, vanished or become unreadable. */

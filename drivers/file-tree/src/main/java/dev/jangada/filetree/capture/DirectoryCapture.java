@@ -93,6 +93,7 @@ final class DirectoryCapture implements AutoCloseable {
         if (!plan.hasPending() && plan.changed().isEmpty()) {
             return result(name, planned, listing, PathSample.NONE);
         }
+        content.expect(planned);
         for (int pass = 1; ; pass++) {
             awaitClockTick(plan);
             rewrites.noteMapped(planned);
@@ -128,6 +129,7 @@ final class DirectoryCapture implements AutoCloseable {
         try (var entries = new SortedEntries(planned.open(), transfer.scratch())) {
             entries.forEach(sorted::add);
         }
+        content.expect(sorted);
         awaitClockTick(plan);
         Totals totals = totals(first.settledBefore());
         Node root = save(name, fetch(sorted), list(), totals);

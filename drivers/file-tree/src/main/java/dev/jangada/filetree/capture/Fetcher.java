@@ -101,21 +101,23 @@ final class Fetcher {
 
     private Entry large(Entry entry) {
         RemoteFile file = remote.file(entry);
+        CutRules.Layout layout = content.layout(entry);
         boolean isWorthHashing = hasNoBlocks(entry)
                 || entry.allocatedBytes() > file.size() / MOSTLY_HOLES
-                        && (entry.state() == Entry.State.MODIFIED || content.isPartlyStored(file));
-        return (isWorthHashing ? unknownPieces(entry, file) : Optional.<Entry>empty()).orElseGet(() -> whole(entry));
+                        && (entry.state() != Entry.State.LISTED || content.isPartlyStored(file, layout.cuts()));
+        return (isWorthHashing ? unknownPieces(entry, file, layout) : Optional.<Entry>empty())
+                .orElseGet(() -> whole(entry));
     }
 
     /** Empty if the file is no longer as it was listed. */
-    private Optional<Entry> unknownPieces(Entry entry, RemoteFile file) {
+    private Optional<Entry> unknownPieces(Entry entry, RemoteFile file, CutRules.Layout layout) {
         try (RemoteCommand command = file.header()) {
             TarReader.Member header = new TarReader(command.output()).next();
             command.finish();
             return header == null || header.type() != NodeType.FILE
                     ? Optional.empty()
-                    : Optional.of(
-                            entry.withContent(file.size(), content.pieces(file, true), header.extendedAttributes()));
+                    : Optional.of(entry.withContent(
+                            file.size(), content.pieces(file, layout, true), header.extendedAttributes()));
         } catch (IOException | ContentWriter.CutShort e) {
             return Optional.empty();
         }

@@ -4,7 +4,6 @@ import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.entry.Entries;
 import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.EntrySpool;
-import dev.jangada.filetree.entry.Pieces;
 import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.repository.format.Node;
 import java.time.Instant;
@@ -93,7 +92,7 @@ final class Rewrites {
             return;
         }
         EntrySpool again = spools.get();
-        stored.open().forEach(entry -> again.add(isSuspect(entry) ? entry.with(Entry.State.MODIFIED) : entry));
+        stored.open().forEach(entry -> again.add(isSuspect(entry) ? entry.after(entry) : entry));
         // Where files cannot be read by name, that would transfer the whole directory again.
         Entries second = remote.canReadByName() ? read.apply(again).open() : Entries.NONE;
         stored.open()
@@ -119,7 +118,7 @@ final class Rewrites {
                         || (grown.contains(file.inode()) && file.content().size() > 1));
     }
 
-    /** Appending changes only the last chunk, unless the file becomes so large that it is cut in another way. */
+    /** Appending changes only the last chunk. */
     private boolean differs(Node first, Node second) {
         if (second.size() < first.size()) {
             // A log may have been rotated since.
@@ -129,7 +128,6 @@ final class Rewrites {
             return !first.content().equals(second.content());
         }
         int whole = Math.min(first.content().size() - 1, second.content().size());
-        return (first.size() > Pieces.LARGE_FILE_BYTES || second.size() <= Pieces.LARGE_FILE_BYTES)
-                && !first.content().subList(0, whole).equals(second.content().subList(0, whole));
+        return !first.content().subList(0, whole).equals(second.content().subList(0, whole));
     }
 }

@@ -6,6 +6,7 @@ import dev.jangada.filetree.TreeMessage;
 import dev.jangada.filetree.entry.ByteProgress;
 import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.EntrySpool;
+import dev.jangada.filetree.entry.Pieces;
 import dev.jangada.filetree.entry.SortedEntries;
 import dev.jangada.filetree.entry.StoredEntries;
 import dev.jangada.filetree.entry.TreePath;
@@ -15,6 +16,7 @@ import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.filetree.remote.Staged;
 import dev.jangada.filetree.tar.TarReader;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.NodeType;
@@ -24,9 +26,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Stores a directory as it was during a pause. Each entry in the listing of that instant must be staged, or be unchanged since the capture
@@ -58,7 +63,7 @@ final class StagedCapture {
         var builder = new TreeBuilder(writer);
         try (Listing listing = remote.list(staged);
                 var merged = new EntrySpool(scratch)) {
-            try (SortedEntries archived = archived(staged);
+            try (SortedEntries archived = archived(staged, youngFiles(listing, first));
                     SortedEntries listed = listing.sorted()) {
                 listed.join(
                         archived,
@@ -121,8 +126,32 @@ final class StagedCapture {
                                 entry.path().toString()));
     }
 
+    /** The staged files that can have several pieces, each with its version from before the pause. */
+    private Map<TreePath, Entry> youngFiles(Listing listing, PreviousCapture first) {
+        Predicate<Entry> isWanted = entry -> entry.isPending()
+                && entry.node().size() > Pieces.SMALL_BYTES
+                && !isSettled(entry, first.settledBefore());
+        var young = new HashMap<TreePath, Entry>();
+        if (listing.unsorted().anyMatch(isWanted)) {
+            try (SortedEntries listed = listing.sorted();
+                    var all = new EntrySpool(scratch)) {
+                listed.join(
+                        new StoredEntries(first.tree(), _ -> true),
+                        (entry, old) -> {
+                            if (isWanted.test(entry)) {
+                                young.put(entry.path(), old.map(entry::after).orElse(entry));
+                            }
+                            all.add(young.getOrDefault(entry.path(), old.orElse(entry)));
+                        },
+                        all::add);
+                content.expect(all);
+            }
+        }
+        return young;
+    }
+
     /** Saves the content of the staged archive, whose members are in no order. */
-    private SortedEntries archived(Staged staged) {
+    private SortedEntries archived(Staged staged, Map<TreePath, Entry> young) {
         try (RemoteCommand command = remote.read(staged);
                 var members = new EntrySpool(scratch)) {
             var tar = new TarReader(command.output());
@@ -139,8 +168,9 @@ final class StagedCapture {
                             "",
                             List.of(),
                             Optional.empty());
-                    members.add(Entry.stored(member.path(), bare)
-                            .withContent(size, content.member(tar, size), member.extendedAttributes()));
+                    Entry entry = Entry.stored(member.path(), bare);
+                    List<Id> blobs = content.member(tar, young.getOrDefault(member.path(), entry), size);
+                    members.add(entry.withContent(size, blobs, member.extendedAttributes()));
                 }
             } catch (IOException e) {
                 throw command.readFailure();

@@ -68,8 +68,11 @@ public record TreeCapture(SnapshotWriter writer, Transfer transfer) {
         var progress = new ByteProgress(transfer.progress());
         progress.expect(device.size());
         var content = new ContentWriter(writer, progress);
+        List<Id> earlier = previous.map(found -> found.tree().root().content()).orElse(List.of());
+        CutRules.Layout layout = content.layout(device.size(), earlier, false, true);
         try {
-            List<Id> pieces = content.pieces(device, previous.isPresent() || content.isPartlyStored(device));
+            List<Id> pieces = content.pieces(
+                    device, layout, previous.isPresent() || content.isPartlyStored(device, layout.cuts()));
             return file(name, device.size(), pieces, device.script().transferredBytes());
         } catch (ContentWriter.CutShort e) {
             throw e.problem;

@@ -12,15 +12,23 @@ import java.util.Optional;
  * A file, directory or link at its path.
  *
  * @param allocatedBytes its disk space on the host; 0 if it is not from a listing
+ * @param earlier the blobs of the stored version, if this one must be read and that one is longer than a small piece
  */
-public record Entry(TreePath path, Node node, State state, long allocatedBytes) {
+public record Entry(TreePath path, Node node, State state, long allocatedBytes, List<Id> earlier) {
+
+    /** Creates an entry without an earlier version. */
+    public Entry(TreePath path, Node node, State state, long allocatedBytes) {
+        this(path, node, state, allocatedBytes, List.of());
+    }
 
     /** What is known about an entry. */
     public enum State {
         /** Its content and extended attributes have not been read. */
         LISTED,
-        /** As {@link #LISTED}, and an earlier version is stored. */
+        /** As {@link #LISTED}, and an earlier version of the same file is stored. */
         MODIFIED,
+        /** As {@link #LISTED}, and another file is stored under its path. */
+        REPLACED,
         /** Its node is complete. */
         STORED,
         /** It was requested, but did not arrive. */
@@ -44,6 +52,17 @@ public record Entry(TreePath path, Node node, State state, long allocatedBytes) 
         return new Entry(path, node, other, allocatedBytes);
     }
 
+    /** Returns this entry as one that must be read, after another version was stored. In a clone of a volume, only the size can stay. */
+    public Entry after(Entry stored) {
+        boolean isSameFile = node.inode() == stored.node.inode() || node.size() == stored.node.size();
+        return new Entry(
+                path,
+                node,
+                isSameFile ? State.MODIFIED : State.REPLACED,
+                allocatedBytes,
+                stored.node.size() > Pieces.SMALL_BYTES ? stored.node.content() : List.of());
+    }
+
     /** Returns the complete entry. */
     public Entry withContent(long size, List<Id> content, List<ExtendedAttribute> extended) {
         return new Entry(path, node.withContent(size, content, extended), State.STORED, allocatedBytes);
@@ -64,7 +83,7 @@ public record Entry(TreePath path, Node node, State state, long allocatedBytes) 
 
     /** Whether it must be read from the host. */
     public boolean isPending() {
-        return state == State.LISTED || state == State.MODIFIED;
+        return state == State.LISTED || state == State.MODIFIED || state == State.REPLACED;
     }
 
     /** Whether both show the same inode without a change in between. Programs can set the modification time, but not the change time. */

@@ -48,11 +48,7 @@ public final class EntrySpool implements AutoCloseable {
             out.writeLong(node.links());
             out.writeLong(node.size());
             write(NodeName.bytes(node.linkTarget()));
-            byte[] ids = new byte[node.content().size() * Id.BYTES];
-            for (int i = 0; i < node.content().size(); i++) {
-                node.content().get(i).toBytes(ids, i * Id.BYTES);
-            }
-            write(ids);
+            write(node.content());
             out.writeLong(node.deviceId());
             out.writeInt(node.extendedAttributes().size());
             for (ExtendedAttribute attribute : node.extendedAttributes()) {
@@ -60,6 +56,7 @@ public final class EntrySpool implements AutoCloseable {
                 write(attribute.value());
             }
             out.writeLong(entry.allocatedBytes());
+            write(entry.earlier());
         } catch (IOException e) {
             throw bytes.failure(e);
         }
@@ -68,6 +65,14 @@ public final class EntrySpool implements AutoCloseable {
     private void write(byte[] value) throws IOException {
         out.writeInt(value.length);
         out.write(value);
+    }
+
+    private void write(List<Id> blobs) throws IOException {
+        byte[] ids = new byte[blobs.size() * Id.BYTES];
+        for (int i = 0; i < blobs.size(); i++) {
+            blobs.get(i).toBytes(ids, i * Id.BYTES);
+        }
+        write(ids);
     }
 
     private void write(Instant time) throws IOException {
@@ -116,7 +121,7 @@ public final class EntrySpool implements AutoCloseable {
                 Optional.empty(),
                 in.readLong(),
                 extendedAttributes(in));
-        return new Entry(path, node, state, in.readLong());
+        return new Entry(path, node, state, in.readLong(), ids(array(in)));
     }
 
     private static byte[] array(DataInputStream in) throws IOException {

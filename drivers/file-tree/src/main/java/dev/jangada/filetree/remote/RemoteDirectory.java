@@ -339,9 +339,14 @@ public final class RemoteDirectory {
         return script.start(names::open, "sums");
     }
 
-    /** Starts to hash files in parts, as {@code blob_sums} in {@code tree.sh} describes. */
-    public RemoteCommand blobSums(Spool lines) {
-        return script.start(lines::open, "blob-sums");
+    /** Starts to answer the requests of {@link PieceHashes}. */
+    public RemoteCommand hashes(Spool requests) {
+        return script.start(requests::open, "hashes");
+    }
+
+    /** Changes files in place, as {@code patch} in {@code tree.sh} describes. */
+    public void patch(RemoteScript.Producer changes) {
+        var _ = script.write("patch", false, changes);
     }
 
     /** How many of the named files are known to have no ACL and no extended attribute, apart from an SELinux label. */
@@ -359,8 +364,12 @@ public final class RemoteDirectory {
 
     /** A path in its form for {@code printf %b}, which has no white space. */
     public static String escaped(TreePath path) {
+        return escaped(path.bytes());
+    }
+
+    static String escaped(byte[] path) {
         var escaped = new StringBuilder();
-        for (byte value : path.bytes()) {
+        for (byte value : path) {
             escaped.append("\\0").append(Integer.toOctalString(value & 0xff));
         }
         return escaped.toString();

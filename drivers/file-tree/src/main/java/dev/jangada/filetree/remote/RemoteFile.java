@@ -2,7 +2,7 @@ package dev.jangada.filetree.remote;
 
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.TreeMessage;
-import dev.jangada.filetree.entry.Pieces;
+import dev.jangada.filetree.entry.Cuts;
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.hosts.ConnectedHost;
@@ -13,12 +13,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.Collectors;
 
-/** A large file or a block device on a host, which is read in {@link Pieces}. */
+/** A large file or a block device on a host, which is read in pieces. */
 public final class RemoteFile {
-
-    private static final int HASH_LINE_BYTES = 2 * Id.BYTES + "  -\n".length();
 
     private final RemoteScript script;
     private final String actionPrefix;
@@ -44,7 +43,10 @@ public final class RemoteFile {
             throw script.readFailure(result);
         }
         return new RemoteFile(
-                script, "device-", "", Long.parseLong(result.text().strip()));
+                script,
+                "device-",
+                RemoteDirectory.escaped(script.path().getBytes(StandardCharsets.UTF_8)),
+                Long.parseLong(result.text().strip()));
     }
 
     public RemoteScript script() {
@@ -55,47 +57,24 @@ public final class RemoteFile {
         return size;
     }
 
-    /** Returns the number of pieces, of which the last can be short. */
-    public int pieces() {
-        return Math.toIntExact(Math.ceilDiv(size, Pieces.BYTES));
-    }
-
-    /** Returns the length of a piece. */
-    public int length(int piece) {
-        return (int) Math.min(Pieces.BYTES, size - (long) piece * Pieces.BYTES);
-    }
-
-    /** Lets the host hash the first pieces, and passes each ID on. There are fewer if the file has shrunk or cannot be read. */
-    public void hash(int pieces, Consumer<Id> each) {
-        String bytes = Long.toString(Math.min(size, (long) pieces * Pieces.BYTES));
-        try (RemoteCommand command = script.start(
-                Command.Input.NONE, actionPrefix + "hashes", name, bytes, Integer.toString(Pieces.BYTES))) {
-            for (int i = 0; i < pieces; i++) {
-                byte[] line = command.output().readNBytes(HASH_LINE_BYTES);
-                if (line.length < HASH_LINE_BYTES) {
-                    break;
-                }
-                each.accept(Id.parse(new String(line, 0, 2 * Id.BYTES, StandardCharsets.ISO_8859_1)));
-            }
+    /** Lets the host hash some pieces, and passes on the ID and the number of those that it could read. */
+    public void hash(Cuts cuts, BitSet pieces, ObjIntConsumer<Id> each) {
+        var hashes = new PieceHashes(cuts, pieces);
+        byte[] request = hashes.request(name);
+        try (RemoteCommand command = script.start(() -> new ByteArrayInputStream(request), actionPrefix + "hashes")) {
+            hashes.read(command.output(), each);
             command.finish();
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException e) {
             throw script.problem(ExitCode.FAILED, TreeMessage.INCOMPLETE_OUTPUT);
         }
     }
 
     /** Starts to read some pieces, which arrive without anything between them. */
-    public RemoteCommand read(BitSet pieces) {
-        var ranges = new StringBuilder();
-        for (int from = pieces.nextSetBit(0); from >= 0; ) {
-            int to = pieces.nextClearBit(from);
-            long offset = (long) from * Pieces.BYTES;
-            ranges.append(offset)
-                    .append(' ')
-                    .append(Math.min(size, (long) to * Pieces.BYTES) - offset)
-                    .append('\n');
-            from = pieces.nextSetBit(to);
-        }
-        byte[] input = ranges.toString().getBytes(StandardCharsets.US_ASCII);
+    public RemoteCommand read(Cuts cuts, BitSet pieces) {
+        byte[] input = cuts.runs(pieces, Long.MAX_VALUE).stream()
+                .map(run -> cuts.range(run) + "\n")
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.US_ASCII);
         return script.start(() -> new ByteArrayInputStream(input), actionPrefix + "ranges", name);
     }
 
@@ -105,14 +84,12 @@ public final class RemoteFile {
     }
 
     /**
-     * Overwrites the beginning of a device, and flushes it.
+     * Overwrites parts of a device, and flushes it.
      *
-     * @throws Problem unless exactly this many bytes were written
+     * @param changes as {@code patch} in {@code tree.sh} takes them
+     * @throws Problem unless all were written
      */
-    public void overwrite(long bytes, RemoteScript.Producer content) {
-        CommandResult result = script.write("device-write", true, content);
-        if (!result.lastError().startsWith(bytes + " byte")) {
-            throw script.writeFailure(result);
-        }
+    public void patch(RemoteScript.Producer changes) {
+        var _ = script.write("device-patch", true, changes);
     }
 }

@@ -90,6 +90,10 @@ public final class RemoteScript {
         return new RemoteScript(host, path, identity, other, transfer, transferredBytes);
     }
 
+    String path() {
+        return path;
+    }
+
     ConnectedHost host() {
         return host;
     }

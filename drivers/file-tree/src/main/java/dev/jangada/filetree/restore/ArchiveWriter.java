@@ -3,11 +3,13 @@ package dev.jangada.filetree.restore;
 import dev.jangada.filetree.entry.ByteProgress;
 import dev.jangada.filetree.entry.Entries;
 import dev.jangada.filetree.entry.Entry;
+import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.filetree.tar.TarWriter;
 import dev.jangada.repository.read.BlobSequence;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Writes stored entries as a tar archive. */
@@ -19,13 +21,16 @@ final class ArchiveWriter {
     private final FileData data;
     private final ByteProgress progress;
     private final boolean findsAllHoles;
+    private final Predicate<TreePath> isPatched;
 
     /**
      * Prepares an archive.
      *
      * @param findsAllHoles whether every file is read twice, so that it takes as little space as possible
+     * @param isPatched the files that are left out, because they are changed in place
      */
-    ArchiveWriter(FileData data, ByteProgress progress, boolean findsAllHoles) {
+    ArchiveWriter(FileData data, ByteProgress progress, boolean findsAllHoles, Predicate<TreePath> isPatched) {
+        this.isPatched = isPatched;
         this.data = data;
         this.progress = progress;
         this.findsAllHoles = findsAllHoles;
@@ -34,9 +39,10 @@ final class ArchiveWriter {
     /**
      * Writes the entries.
      *
-     * @param entries those whose state is {@code SKIPPED} are left out, but can be the target of a hard link
+     * @param all those whose state is {@code SKIPPED} are left out, but can be the target of a hard link
      */
-    void write(Supplier<Entries> entries, OutputStream out) throws IOException {
+    void write(Supplier<Entries> all, OutputStream out) throws IOException {
+        Supplier<Entries> entries = () -> withoutPatched(all.get());
         try (BlobSequence copied = data.open(FileData.written(entries.get()));
                 BlobSequence scanned = data.open(FileData.written(entries.get()).filter(this::isScanned))) {
             write(entries.get(), copied, scanned, out);
@@ -68,6 +74,13 @@ final class ArchiveWriter {
             }
         }
         tar.finish();
+    }
+
+    private Entries withoutPatched(Entries entries) {
+        return () -> {
+            Entry entry = entries.next();
+            return entry != null && isPatched.test(entry.path()) ? entry.with(Entry.State.SKIPPED) : entry;
+        };
     }
 
     private boolean isScanned(Entry file) {

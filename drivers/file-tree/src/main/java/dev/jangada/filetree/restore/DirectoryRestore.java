@@ -46,7 +46,9 @@ final class DirectoryRestore implements AutoCloseable {
     private final DirectoryChanges changes;
     private final Predicate<TreePath> neverDeleted;
     private final UntouchedFiles untouched;
+    private final Optional<WrittenTree> earlier;
     private final RightFiles right;
+    private final PatchedFiles patched;
     private final LostOwners lostOwners = new LostOwners();
     private final UserAttributes attributes = new UserAttributes();
     private final Tally tally = new Tally();
@@ -81,7 +83,9 @@ final class DirectoryRestore implements AutoCloseable {
         this.remote = remote;
         this.progress = new ByteProgress(transfer.progress());
         this.scratch = transfer.scratch();
-        this.right = new RightFiles(data, remote, progress, scratch);
+        this.earlier = earlier;
+        this.patched = new PatchedFiles(data, remote, changes instanceof ChangesAsRoot, scratch);
+        this.right = new RightFiles(data, remote, patched, progress, scratch);
         this.wanted = new EntrySpool(transfer.scratch());
     }
 
@@ -105,16 +109,16 @@ final class DirectoryRestore implements AutoCloseable {
                 }
             });
             attributes.read(remote, directories, selection);
-            if (!untouched.isTrusted() && listed.open().anyMatch(Entry::isFile)) {
-                selection
-                        .entries()
-                        .join(
-                                listed.open(),
-                                (entry, found) -> found.ifPresent(there -> right.consider(entry, there)),
-                                _ -> {});
-                right.compare();
+            if (listed.open().anyMatch(Entry::isFile)) {
+                compare(listed.open());
             }
             selection.entries().join(listed.open(), this::plan, this::planExtra);
+        }
+        neededBytes += patched.neededBytes();
+        if (neededBytes > availableBytes()) {
+            // Written whole, a file gives back the space that it has now.
+            neededBytes -= patched.neededBytes();
+            patched.giveUp((file, found) -> planWhole(file, Optional.of(found), true));
         }
         boolean findsAllHoles = neededBytes > availableBytes();
         if (findsAllHoles) {
@@ -123,15 +127,39 @@ final class DirectoryRestore implements AutoCloseable {
         return findsAllHoles;
     }
 
+    /** Finds out what the files on the host have already: from an earlier restore, or else from their hashes. */
+    private void compare(Entries listed) {
+        var before = new UntouchedFiles(earlier);
+        selection
+                .entries()
+                .join(listed, (entry, found) -> found.ifPresent(there -> compare(entry, there, before)), _ -> {});
+        right.compare();
+        patched.requirePlain();
+    }
+
+    private void compare(Entry entry, Entry found, UntouchedFiles before) {
+        if (!before.isTrusted()) {
+            right.consider(entry, found);
+        } else if (!entry.isSameVersion(found) && !before.has(entry, found) && patched.isPossible(entry, found)) {
+            before.written(found)
+                    .ifPresentOrElse(
+                            old -> patched.offer(entry, found, data.differing(entry, old)),
+                            () -> right.consider(entry, found));
+        }
+    }
+
     private long availableBytes() {
         return remote.availableBytes() + extraBytes + replacedBytes;
     }
 
     RestoredTree run() {
         boolean findsAllHoles = planWithinSpace();
-        progress.expect(contentBytes);
+        progress.expect(contentBytes + patched.bytes());
         RemoteDirectory.Extraction extraction = changes.apply(
-                new ArchiveWriter(data, progress, findsAllHoles), neededBytes > availableBytes() - replacedBytes);
+                new ArchiveWriter(data, progress, findsAllHoles, patched::has),
+                neededBytes > availableBytes() - replacedBytes);
+        patched.apply(progress);
+        tally.spared(patched.sparedBytes());
         remote.flush();
         progress.complete();
         join(wanted.open(), (entry, found) -> verify(entry, found, extraction), found -> {
@@ -226,9 +254,9 @@ final class DirectoryRestore implements AutoCloseable {
         }
         // Directories are always written, because changes in them alter their times.
         boolean differs = entry.isDirectory()
-                || found.filter(there -> untouched.isTrusted()
-                                ? entry.isSameVersion(there) || untouched.has(entry, there)
-                                : right.has(entry, there))
+                || found.filter(there ->
+                                (untouched.isTrusted() && (entry.isSameVersion(there) || untouched.has(entry, there)))
+                                        || right.has(entry, there))
                         .isEmpty();
         Optional<HardLinks.First> first = links.first(entry, differs);
         boolean isWritten = differs || first.filter(HardLinks.First::isWritten).isPresent();
@@ -236,13 +264,19 @@ final class DirectoryRestore implements AutoCloseable {
         wanted.add(planned);
         changes.write(planned, found);
         tally.restored(entry, isWritten);
-        if (isWritten && entry.isFile() && found.isPresent()) {
-            changes.replace(found.get());
-            replacedBytes += freedBytes(found.get());
+        if (isWritten && entry.isFile() && !(found.isPresent() && patched.take(entry, found.get()))) {
+            planWhole(entry, found, first.isEmpty());
         }
-        if (isWritten && entry.isFile() && first.isEmpty()) {
-            contentBytes += entry.node().size();
-            neededBytes += blocks(data.segments(entry));
+    }
+
+    private void planWhole(Entry file, Optional<Entry> found, boolean isFirstName) {
+        found.ifPresent(there -> {
+            changes.replace(there);
+            replacedBytes += freedBytes(there);
+        });
+        if (isFirstName) {
+            contentBytes += file.node().size();
+            neededBytes += blocks(data.segments(file));
         }
     }
 
@@ -372,5 +406,6 @@ final class DirectoryRestore implements AutoCloseable {
     public void close() {
         wanted.close();
         right.close();
+        patched.close();
     }
 }

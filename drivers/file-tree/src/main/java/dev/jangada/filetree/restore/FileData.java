@@ -2,6 +2,7 @@ package dev.jangada.filetree.restore;
 
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.entry.ByteProgress;
+import dev.jangada.filetree.entry.Cuts;
 import dev.jangada.filetree.entry.Entries;
 import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.Pieces;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -50,11 +52,52 @@ final class FileData {
 
     /** Fetches the data of files ahead. The other methods must read them from the result in this order, and none may be omitted. */
     BlobSequence open(Stream<Entry> files) {
-        return new BlobSequence(
-                blobs,
-                files.flatMap(file -> file.node().content().stream())
-                        .filter(id -> Pieces.zeroLength(id) == 0)
-                        .iterator());
+        return openBlobs(
+                files.flatMap(file -> file.node().content().stream()).filter(id -> Pieces.zeroLength(id) == 0));
+    }
+
+    /** Fetches blobs ahead. */
+    BlobSequence openBlobs(Stream<Id> ids) {
+        return new BlobSequence(blobs, ids.iterator());
+    }
+
+    /**
+     * Returns where a file was cut. Reads no data.
+     *
+     * @throws Problem as {@link #segments}
+     */
+    Cuts cuts(Entry file) {
+        Cuts cuts =
+                Cuts.of(file.node().content().stream().mapToInt(this::length).toArray());
+        if (cuts.size() != file.node().size()) {
+            throw StoredEntries.invalid(file.path());
+        }
+        return cuts;
+    }
+
+    /** Returns the pieces of a file that an earlier version does not have at the same place. Reads no data. */
+    BitSet differing(Entry file, Entry earlier) {
+        Cuts cuts = cuts(file);
+        BitSet differing = cuts.all();
+        long position = 0;
+        int piece = 0;
+        for (Id id : earlier.node().content()) {
+            while (piece < cuts.count() && cuts.start(piece) < position) {
+                piece++;
+            }
+            if (piece < cuts.count()
+                    && cuts.start(piece) == position
+                    && file.node().content().get(piece).equals(id)) {
+                differing.clear(piece);
+            }
+            int length = indexedLength(id);
+            if (length == 0) {
+                // The earlier backup is damaged, so the places of its other pieces are not known.
+                break;
+            }
+            position += length;
+        }
+        return differing;
     }
 
     /**
@@ -145,10 +188,14 @@ final class FileData {
     }
 
     /** The length of a blob. */
-    int length(Id id) {
-        int known = Pieces.zeroLength(id) > 0 ? Pieces.zeroLength(id) : blobs.plainLength(Blob.data(id));
+    private int length(Id id) {
+        int known = indexedLength(id);
         // Loading looks for new index files, and reports a blob that is lost.
         return known > 0 ? known : blobs.load(Blob.data(id)).length;
+    }
+
+    private int indexedLength(Id id) {
+        return Pieces.zeroLength(id) > 0 ? Pieces.zeroLength(id) : blobs.plainLength(Blob.data(id));
     }
 
     /** Ranges that are added in order, widened to whole blocks, and joined where they touch. */

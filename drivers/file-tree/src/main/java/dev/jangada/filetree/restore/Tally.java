@@ -24,6 +24,11 @@ final class Tally {
         }
     }
 
+    /** Notes how much of the written files was right already. */
+    void spared(long bytes) {
+        writtenBytes -= bytes;
+    }
+
     void deleted() {
         deleted++;
     }

@@ -3,7 +3,6 @@ package dev.jangada.filetree.restore;
 import dev.jangada.filetree.DatabaseParts;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.HostDirectory;
-import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.TreeMessage;
@@ -16,13 +15,11 @@ import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.NodeType;
-import dev.jangada.repository.read.BlobSequence;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Restores a stored tree, or some of its paths. Paths keep their place: {@code a/b} is written to {@code TARGET/a/b}. An interrupt cancels a
@@ -147,12 +144,7 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
                             Math.ceilDiv(size, DirectoryRestore.MEGABYTE),
                             device.size() / DirectoryRestore.MEGABYTE);
         }
-        var progress = new ByteProgress(transfer.progress());
-        progress.expect(size);
-        try (BlobSequence blobs = data.open(Stream.of(image))) {
-            device.overwrite(size, out -> data.copy(image, blobs, new long[] {0, size}, out, progress));
-        }
-        return new RestoredTree(1, size, 1, size, 0, PathSample.NONE, PathSample.NONE, PathSample.NONE);
+        return new DeviceRestore(image, data, device, new ByteProgress(transfer.progress())).run();
     }
 
     /**

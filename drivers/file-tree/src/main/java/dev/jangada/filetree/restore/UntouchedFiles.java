@@ -32,16 +32,20 @@ final class UntouchedFiles {
 
     /** Whether the earlier restore has written exactly the wanted entry, and nothing has touched it since. */
     boolean has(Entry wanted, Entry found) {
-        while (current != null && current.path().compareTo(wanted.path()) < 0) {
+        return written(found).filter(earlier -> isSame(earlier, wanted)).isPresent();
+    }
+
+    /** What the earlier restore has written at the path of an entry, if nothing has touched it since. */
+    Optional<Entry> written(Entry found) {
+        while (current != null && current.path().compareTo(found.path()) < 0) {
             advance();
         }
         Node now = found.node();
-        return current != null
-                && current.path().equals(wanted.path())
-                && isSame(current, wanted)
-                && !now.attributes().changed().isAfter(newestChange)
-                && now.size() == wanted.node().size()
-                && DirectoryRestore.hasSameTime(wanted.node(), now);
+        return Optional.ofNullable(current)
+                .filter(earlier -> earlier.path().equals(found.path())
+                        && !now.attributes().changed().isAfter(newestChange)
+                        && now.size() == earlier.node().size()
+                        && DirectoryRestore.hasSameTime(earlier.node(), now));
     }
 
     /** The inodes may differ, as in two clones of a snapshot, unless they say which names are hard links. */

@@ -55,7 +55,7 @@ attach_for_names() {
 confine() {
   has_nosymfollow && return
   root=/sys volume=/volume
-  mount -n -t tmpfs -o mode=755 jangada /sys && mkdir /sys/volume && mount -n --bind /tmp /sys/volume || exit 94
+  mount -n -t tmpfs -o mode=755 jangada /sys && mkdir /sys/volume /sys/sys && mount -n --bind /tmp /sys/volume || exit 94
   for system in /bin /lib /lib64 /sbin /usr; do
     [ -d $system ] || continue
     mkdir /sys$system && mount -n --bind $system /sys$system && mount -n -o remount,bind,ro /sys$system || exit 94
@@ -95,13 +95,41 @@ decode_name() {
   name=${name%.}
 }
 
-hashes='head -c "$2" -- "$1" | split -b "$3" --filter=sha256sum'
-# Each line has a name in its form for printf, and the lengths of its blobs. An empty line follows the hashes of each file.
-blob_sums='while read -r name lengths; do
-  name=$(printf "%b." "$name")
-  { for length in $lengths; do head -c "$length" | sha256sum; done; } <"${name%.}"
+# Each line has a name in its form for printf, an offset, and BYTES/LENGTH for each run of pieces from there. An empty line follows its
+# hashes. The pieces become files in /sys, which is memory here, because a process for each would take ten times as long as the hash.
+hashes='while read -r name offset runs; do
+  name=$(printf "%b." "$name") number=1000
+  for run in $runs; do
+    dd if="${name%.}" bs=1M skip="$offset" count="${run%/*}" iflag=skip_bytes,count_bytes,fullblock,nonblock status=none |
+      split -b "${run#*/}" - "/sys/$number"
+    offset=$((offset + ${run%/*})) number=$((number + 1))
+  done
+  $0 /sys/*
+  rm -f /sys/*
   echo
 done'
+prepare_hashes() {
+  mount -n -t tmpfs -o size=48m,mode=1777,nodev,noexec jangada "${root%/}/sys" || exit 94
+  umask 077
+  # Many builds of sha256sum ignore the SHA instructions of the processor, and take five times as long.
+  hasher='openssl dgst -sha256 -r'
+  $hasher </dev/null >/dev/null 2>&1 || hasher=sha256sum
+}
+# Changes files in place, or the device in the argument. The lines: "file NAME SIZE" begins a file, "data OFFSET LENGTH" is followed by
+# its bytes, "zeros OFFSET LENGTH", "set OWNER MODE TIME", and "end". What the storage refuses to set is found by the next listing.
+patch='name=${1-}
+write() { dd of="$name" bs=1M seek="$1" count="$2" iflag=count_bytes,fullblock oflag=seek_bytes,nonblock conv=nocreat,notrunc status=none; }
+while read -r what a b c; do
+  case $what in
+    file) name=$(printf "%b." "$a") && name=${name%.} && truncate -c -s "$b" -- "$name" ;;
+    data) write "$a" "$b" ;;
+    zeros) { [ -f "$name" ] && fallocate -p -o "$a" -l "$b" -- "$name" 2>/dev/null; } || write "$a" "$b" </dev/zero && echo ;;
+    set) { chown -h "$a" -- "$name"; chmod "$b" -- "$name"; touch -c -m -d "$c" -- "$name"; } 2>/dev/null || : ;;
+    end) exit 0 ;;
+    *) false ;;
+  esac || exit
+done
+exit 1'
 ranges='while read -r offset length; do
   dd if="$1" bs=1M skip="$offset" count="$length" iflag=skip_bytes,count_bytes,fullblock,nonblock status=none || exit
 done'
@@ -242,9 +270,10 @@ case $action in
     archive --no-recursion --no-unquote "$name" </dev/null 2>/dev/null | head -c 131072
     ;;
   hashes)
-    attach_for_names
-    decode_name "$1"
-    inside sh -c "$hashes" sh "$name" "$2" "$3"
+    attach_for_reading
+    confine
+    prepare_hashes
+    inside sh -c "$hashes" "$hasher" 2>/dev/null
     ;;
   ranges)
     attach_for_names
@@ -256,11 +285,6 @@ case $action in
     confine
     # Each line would be an SSH packet of its own. With larger blocks, a slow disk could look stalled.
     inside xargs -0 -r sha256sum --zero -- 2>/dev/null | dd bs=4k iflag=fullblock status=none
-    ;;
-  blob-sums)
-    attach ,ro
-    confine
-    inside sh -c "$blob_sums" 2>/dev/null
     ;;
   modes)
     # tar reads no content for /dev/null, and marks the mode of a file that has an ACL or other attributes.
@@ -293,6 +317,11 @@ case $action in
         else { print last > "/dev/stderr"; exit 1 }
       }'
     ;;
+  patch)
+    attach ""
+    has_nosymfollow || fail 94 nosymfollow
+    inside sh -c "$patch"
+    ;;
   sync)
     attach ""
     inside sync -f .
@@ -305,18 +334,19 @@ case $action in
   device-hashes)
     hold_device
     be_nice
-    sh -c "$hashes" sh "$path" "$2" "$3"
+    prepare_hashes
+    sh -c "$hashes" "$hasher" 2>/dev/null
     ;;
   device-ranges)
     hold_device
     be_nice
     sh -c "$ranges" sh "$path"
     ;;
-  device-write)
+  device-patch)
     hold_device
     mounted=$(lsblk --noheadings --raw --output MOUNTPOINT "$path") || exit
     [ -z "$mounted" ] || fail 97 "$mounted"
-    dd of="$path" bs=1M iflag=fullblock conv=nocreat,notrunc,fsync
+    sh -c "$patch" sh "$path" && dd if=/dev/null of="$path" conv=nocreat,notrunc,fsync status=none
     ;;
   *) exit 2 ;;
 esac

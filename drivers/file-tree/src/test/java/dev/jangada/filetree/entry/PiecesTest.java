@@ -13,8 +13,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PiecesTest {
 
     @ParameterizedTest
-    @ValueSource(ints = {Pieces.BYTES, Chunker.MIN})
+    @ValueSource(ints = {Pieces.SMALL_BYTES, 128 << 10, 256 << 10, Chunker.MIN, 1 << 20, 2 << 20, Pieces.BYTES})
     void knowsTheIdsOfZeros(int length) {
         assertThat(Pieces.zeroLength(Id.of(new byte[length]))).isEqualTo(length);
+        assertThat(Pieces.zeros(length)).contains(Id.of(new byte[length]));
+        assertThat(Pieces.zeros(length + 1)).isEmpty();
     }
 }

@@ -53,6 +53,9 @@ final class SortedEntriesTest {
         }
         Node node = Node.file(path.nodeName(), NodeAttributes.of(0644, Instant.ofEpochSecond(-5, 7)), 0, List.of());
         return Entry.stored(path, node)
-                .withContent(3, List.of(Pieces.ZEROS_ID), List.of(ExtendedAttribute.of("user.a", path.bytes())));
+                .withContent(
+                        3,
+                        List.of(Pieces.zeros(Pieces.BYTES).orElseThrow()),
+                        List.of(ExtendedAttribute.of("user.a", path.bytes())));
     }
 }

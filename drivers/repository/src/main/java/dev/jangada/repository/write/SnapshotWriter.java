@@ -162,8 +162,8 @@ public final class SnapshotWriter implements AutoCloseable {
         return chunkers.split(content, chunking);
     }
 
-    /** Saves a chunk in the background unless the repository contains it. */
-    void save(Blob blob, byte[] plain) {
+    /** Saves a chunk whose ID is known in the background, unless the repository contains it. */
+    public void save(Blob blob, byte[] plain) {
         blobs.throwIfFailed();
         if (blobs.reserve(blob)) {
             pipeline.submit(blob, plain);
@@ -210,6 +210,11 @@ public final class SnapshotWriter implements AutoCloseable {
     /** Whether the repository contains a blob, or will when this writer has finished. */
     public boolean hasBlob(Blob blob) {
         return blobs.has(blob);
+    }
+
+    /** The length of a chunk that is in the index; 0 for any other, also for one that this writer has not yet indexed. */
+    public int length(Id chunk) {
+        return reader.plainLength(Blob.data(chunk));
     }
 
     /** Loads a directory of the parent snapshot; empty if it cannot be read. */

@@ -2,6 +2,7 @@ package dev.jangada.volumes.store;
 
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.repository.format.Blob;
+import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeName;
 import dev.jangada.repository.format.NodeType;
@@ -10,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** How much of an older backup of a volume is found at the same paths in a newer one. It reads directories, one entry at a time, and no file but PostgreSQL's control file. */
@@ -104,8 +106,15 @@ final class SharedFiles {
         bytesInSameNames += Math.min(older.size(), newer.size());
         // Each chunk counts once, because most chunks of a block volume can be zeros.
         var chunks = new HashSet<>(older.content());
-        int all = chunks.size();
+        long all = length(chunks);
         chunks.retainAll(new HashSet<>(newer.content()));
-        sameBytes += all == 0 ? 0 : Math.round((double) older.size() * chunks.size() / all);
+        sameBytes += all == 0 ? 0 : Math.round((double) older.size() * length(chunks) / all);
+    }
+
+    /** The parts of a file that have changed are in smaller chunks than the others. */
+    private long length(Set<Id> chunks) {
+        return chunks.stream()
+                .mapToLong(id -> Math.max(1, blobs.plainLength(Blob.data(id))))
+                .sum();
     }
 }

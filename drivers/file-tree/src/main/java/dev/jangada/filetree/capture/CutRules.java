@@ -1,0 +1,111 @@
+package dev.jangada.filetree.capture;
+
+import dev.jangada.filetree.DatabaseKind;
+import dev.jangada.filetree.entry.Cuts;
+import dev.jangada.filetree.entry.Entry;
+import dev.jangada.filetree.entry.EntrySpool;
+import dev.jangada.filetree.entry.Pieces;
+import dev.jangada.filetree.entry.TreePath;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Decides where the files of one volume are cut, so that a backup stores little more than what has changed. */
+final class CutRules {
+
+    /** These bound the index and the trees: a piece takes about 60 bytes in each. */
+    private static final int MAX_PIECES_IN_A_VOLUME = 1 << 20;
+
+    private static final int MAX_PIECES_IN_A_FILE = 1 << 18;
+
+    /** A file that has this many times the pieces that it would get today is cut anew. */
+    private static final int TOO_FRAGMENTED = 4;
+
+    /** The files and directories of databases that overwrite pages in place. */
+    private final Set<TreePath> databases = new HashSet<>();
+
+    /** All names of a file must be cut alike, or a restore would not link them. */
+    private final Set<Long> linkedToDatabases = new HashSet<>();
+
+    private long bytesInSmallPieces;
+
+    /**
+     * How one file is cut.
+     *
+     * @param smallBytes the length of small pieces
+     * @param refinedBytes a piece that begins before this and has changed is stored in small ones
+     */
+    record Layout(Cuts cuts, int smallBytes, long refinedBytes) {}
+
+    /** Returns the rules for a volume that has these entries. */
+    static CutRules of(EntrySpool entries) {
+        var rules = new CutRules();
+        entries.open().forEach(rules::noteDatabase);
+        entries.open().forEach(rules::count);
+        return rules;
+    }
+
+    /** The other kinds only append to their files or replace them, for which cutting by content is better. */
+    private void noteDatabase(Entry entry) {
+        DatabaseKind.ofName(entry.node().name(), entry.isDirectory()).ifPresent(kind -> {
+            switch (kind) {
+                case POSTGRESQL, MYSQL, MONGODB, SQL_SERVER ->
+                    databases.add(entry.path().parent());
+                case ETCD -> databases.add(entry.path().parent().parent());
+                case LMDB, SQLITE -> databases.add(entry.path());
+                case REDIS, ELASTICSEARCH, CLICKHOUSE, ROCKSDB, PROMETHEUS, RABBITMQ -> {}
+            }
+        });
+    }
+
+    private void count(Entry entry) {
+        long size = entry.node().size();
+        if (!entry.isFile() || size <= Pieces.SMALL_BYTES) {
+            return;
+        }
+        boolean isDatabase = isDatabase(entry);
+        if (isDatabase && entry.node().links() > 1) {
+            linkedToDatabases.add(entry.node().inode());
+        }
+        boolean isRefined = entry.state() == Entry.State.MODIFIED
+                || entry.node().content().size() > 2 * Math.ceilDiv(size, Pieces.BYTES);
+        bytesInSmallPieces += isDatabase || (size > Pieces.LARGE_FILE_BYTES && isRefined) ? size : 0;
+    }
+
+    /** Whether the names in the volume show that a file belongs to a database with pages. */
+    boolean isDatabase(Entry file) {
+        TreePath path = file.path();
+        while (!path.isRoot() && !databases.contains(path)) {
+            path = path.parent();
+        }
+        return databases.contains(path)
+                || linkedToDatabases.contains(file.node().inode());
+    }
+
+    /**
+     * Cuts a file where its earlier version was cut, so that what has not changed is not stored again.
+     *
+     * @param earlier the lengths of that version's blobs
+     * @param isModified whether that version was changed in place
+     */
+    Layout layout(long size, int[] earlier, boolean isDatabase, boolean isModified) {
+        int small = Pieces.SMALL_BYTES;
+        while (small < Pieces.BYTES
+                && (size / small > MAX_PIECES_IN_A_FILE || bytesInSmallPieces / small > MAX_PIECES_IN_A_VOLUME)) {
+            small *= 2;
+        }
+        Cuts kept = Cuts.of(earlier);
+        long earlierSize = kept.size();
+        // That is also how a database is known whose first bytes are not read this time.
+        boolean beginsSmall = earlier.length > 1 && earlier[0] <= small && small < Pieces.BYTES;
+        if (earlier.length > TOO_FRAGMENTED * (earlierSize / small + 1)) {
+            kept = Cuts.of();
+        } else if (earlier.length > 0 && earlier[earlier.length - 1] < small && size > earlierSize) {
+            // A table that grows by a page each night would otherwise get a piece for each.
+            kept = Cuts.of(Arrays.copyOf(earlier, earlier.length - 1));
+        }
+        return isDatabase || (isModified && beginsSmall)
+                ? new Layout(kept.resized(size, small), small, size)
+                : new Layout(kept.resized(size, Pieces.BYTES), small, isModified ? earlierSize : 0);
+    }
+}

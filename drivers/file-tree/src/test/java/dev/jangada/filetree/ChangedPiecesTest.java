@@ -1,0 +1,278 @@
+package dev.jangada.filetree;
+
+import static dev.jangada.problem.Problems.hasProblem;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.filetree.TreeLab.Backup;
+import dev.jangada.filetree.entry.Pieces;
+import dev.jangada.filetree.restore.RestoredTree;
+import dev.jangada.filetree.restore.TreeRestore.Existing;
+import dev.jangada.filetree.restore.WrittenTree;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Backups and restores of files that change here and there. The databases are files with their names and random pages. */
+@Tag("release")
+@Tag("volumes")
+@Tag("lab")
+@Tag("root")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ChangedPiecesTest {
+
+    private static final int PIECE = Pieces.SMALL_BYTES;
+
+    /** More than the listings, the hashes and the trees of a test take. */
+    private static final int OVERHEAD = 4 * PIECE;
+
+    private TreeLab lab;
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws IOException {
+        lab = new TreeLab(directory);
+    }
+
+    @AfterAll
+    void stop() {
+        lab.close();
+    }
+
+    /** A script that overwrites pages of 8 KiB. */
+    private static String changing(String file, int... pages) {
+        var script = new StringBuilder();
+        for (int page : pages) {
+            script.append("dd if=/dev/urandom of=%s bs=8k count=1 seek=%d conv=notrunc,fsync status=none\n"
+                    .formatted(file, page));
+        }
+        return script.toString();
+    }
+
+    private Backup next(String volume, Backup previous) {
+        return lab.backup(lab.at(volume), previous.asPrevious());
+    }
+
+    private static long stored(Backup backup) {
+        return backup.snapshot().storedBytes();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "pg/base/5/16384, pg/PG_VERSION, ''",
+        "shop/orders.ibd, ibdata1, ''",
+        "member/snap/db, member/wal/0000000000000000-0000000000000000.wal, ''",
+        "app/any.name, app/other, 'SQLite format 3\\0'"
+    })
+    void aDatabaseCostsItsChangedPiecesFromTheFirstNight(String file, String marker, String header) {
+        String volume = lab.newDirectory(
+                "mkdir -p $(dirname %1$s %2$s); echo 1 >%2$s; { printf '%3$s'; head -c 5000000 /dev/urandom; } >%1$s"
+                        .formatted(file, marker, header));
+        Backup first = lab.backup(volume);
+        lab.sh(volume, changing(file, 1, 200, 400, 610));
+
+        Backup second = next(volume, first);
+
+        assertThat(stored(second)).isLessThan(4 * PIECE + PIECE / 2);
+        lab.assertRestoresAs(second, volume);
+    }
+
+    @Test
+    void aDatabaseThatWasCutByContentIsNotStoredAgain() {
+        String volume = lab.newDirectory("head -c 30M /dev/urandom >table");
+        Backup byContent = lab.backup(volume);
+        lab.sh(volume, "echo 15 >PG_VERSION; touch table");
+        Backup recognized = next(volume, byContent);
+        lab.sh(volume, changing("table", 1000));
+        Backup firstChange = next(volume, recognized);
+        lab.sh(volume, changing("table", 1000));
+
+        Backup secondChange = next(volume, firstChange);
+
+        assertThat(stored(recognized)).isLessThan(PIECE);
+        assertThat(stored(firstChange)).isLessThan((8 << 20) + OVERHEAD);
+        assertThat(stored(secondChange)).isLessThan(2 * PIECE);
+        lab.assertRestoresAs(secondChange, volume);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLargeFileIsRefinedWhereItChanges(boolean hasOpenssl) {
+        String volume = lab.newDirectory("head -c 12M /dev/urandom >image; truncate -s 70000000 image");
+        Backup first = lab.backup(volume);
+        lab.sh(volume, changing("image", 600, 1100));
+        Backup second = next(volume, first);
+        lab.sh(volume, changing("image", 700, 1200, 1201) + "echo more >>image");
+        var host = new FakeEventfulHost(lab.host).with(lab, hasOpenssl ? "sha256sum" : "openssl", "exit 1");
+
+        Backup third = lab.backup(host.at(volume), second.asPrevious());
+
+        assertThat(first.tree().get("image").content()).hasSize(17);
+        assertThat(second.tree().get("image").content()).hasSize(15 + 2 * 64);
+        assertThat(third.result().transferredBytes()).isLessThan(2 * PIECE + OVERHEAD);
+        assertThat(stored(third)).isLessThan(3 * PIECE);
+        lab.assertRestoresAs(third, volume);
+        String byRestic = lab.newDirectory("");
+        lab.restic("restore", third.snapshot().id().toString(), "--target", byRestic);
+        assertThat(lab.sh(volume, "cmp image '" + byRestic + "/data/image' && echo same"))
+                .isEqualTo("same");
+
+        lab.sh(volume, "mv image renamed");
+        assertThat(stored(next(volume, third))).isLessThan(PIECE);
+    }
+
+    @Test
+    void aLargeFileThatIsReplacedKeepsLargePieces() {
+        String volume = lab.newDirectory("head -c 8M /dev/urandom >dump; truncate -s 68M dump");
+        Backup first = lab.backup(volume);
+        lab.sh(volume, "head -c 8M /dev/urandom >new; truncate -s 72M new; mv new dump");
+
+        assertThat(next(volume, first).tree().get("dump").content()).hasSize(18);
+    }
+
+    @Test
+    void aLinkIntoADatabaseStaysALink() {
+        String volume = lab.newDirectory(
+                "mkdir archive pg; echo 15 >pg/PG_VERSION; head -c 1M /dev/urandom >pg/segment; ln pg/segment archive");
+
+        Backup backup = lab.backup(volume);
+
+        assertThat(backup.tree().get("archive/segment").content()).hasSize(16);
+        lab.assertRestoresAs(backup, volume);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "head -c 300000 /dev/urandom >>$f                          | 2",
+                "truncate -s 5M $f                                         | 18",
+                "chown 7:8 $f; chmod 4755 $f                               | 2",
+                "dd if=/dev/urandom of=$f bs=1M seek=3 count=1 conv=notrunc | 18"
+            })
+    void aRestoreWritesOnlyThePiecesThatDiffer(String change, int pieces) {
+        String volume = lab.newDirectory("""
+                echo 15 >PG_VERSION; f=$(printf 'table\\n\\377'); head -c 6M /dev/urandom >"$f"; chown 999:999 "$f"; chmod 2640 "$f"
+                dd if=/dev/zero of="$f" bs=1M seek=3 count=1 conv=notrunc status=none; touch -d @-86400.25 "$f"
+                """);
+        List<String> before = lab.describe(volume);
+        Backup backup = lab.backup(volume);
+        lab.sh(volume, "IFS=; f=$(printf 'table\\n\\377')\n" + changing("$f", 3, 100) + change);
+        String inode = lab.sh(volume, "stat -c %i table*");
+
+        RestoredTree restored = backup.restore().toDirectory(lab.at(volume), Existing.REPLACE);
+
+        assertThat(lab.describe(volume)).containsExactlyElementsOf(before);
+        assertThat(restored.writtenBytes()).isEqualTo((long) pieces * PIECE);
+        assertThat(restored.inexact().examples()).isEmpty();
+        assertThat(lab.sh(volume, "stat -c %i table*")).isEqualTo(inode);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ln table \"$0\".outside", "python3 -c \"import os; os.setxattr('table', 'user.added', b'1')\""})
+    void aFileThatAPatchWouldLeaveWrongIsWrittenWhole(String change) {
+        String volume = lab.newDirectory("echo 15 >PG_VERSION; head -c 3M /dev/urandom >table");
+        List<String> before = lab.describe(volume);
+        Backup backup = lab.backup(volume);
+        lab.sh(volume, changing("table", 3) + change);
+
+        RestoredTree restored = backup.restore().toDirectory(lab.at(volume), Existing.REPLACE);
+
+        assertThat(lab.describe(volume)).containsExactlyElementsOf(before);
+        assertThat(restored.writtenBytes()).isEqualTo(3 << 20);
+    }
+
+    @Test
+    void aFileIsWrittenWholeIfOnlyThatMakesRoom() {
+        String source = lab.newDirectory("""
+                echo 15 >PG_VERSION; head -c 3M /dev/urandom >table; head -c 6M /dev/urandom >upload
+                """);
+        Backup backup = lab.backup(source);
+        String target = lab.newMount("size=10m");
+        lab.sh(target, "{ cat '" + source + "/table'; head -c 6M /dev/urandom; } >table");
+
+        var _ = backup.restore().toDirectory(lab.at(target), Existing.REPLACE);
+
+        assertThat(lab.describe(target)).containsExactlyElementsOf(lab.describe(source));
+    }
+
+    @Test
+    void aPatchThatIsCutFailsAndIsFinishedByTheNextRestore() {
+        String volume = lab.newDirectory("echo 15 >PG_VERSION; head -c 3M /dev/urandom >table");
+        List<String> before = lab.describe(volume);
+        Backup backup = lab.backup(volume);
+        lab.sh(volume, changing("table", 3, 100, 200));
+        HostDirectory cut = new FakeEventfulHost(lab.host)
+                .cutting("patch", PIECE + PIECE / 2)
+                .at(volume);
+
+        assertThatThrownBy(() -> backup.restore().toDirectory(cut, Existing.REPLACE))
+                .satisfies(hasProblem(TreeMessage.WRITE_FAILED));
+
+        assertThat(backup.restore()
+                        .toDirectory(lab.at(volume), Existing.REPLACE)
+                        .writtenBytes())
+                .isEqualTo(2 * PIECE);
+        assertThat(lab.describe(volume)).containsExactlyElementsOf(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMoveHashesItsCopyOnlyIfSomethingHasTouchedIt(boolean isTouched) {
+        String volume = lab.newDirectory("echo 15 >PG_VERSION; head -c 3M /dev/urandom >table");
+        String copy = lab.newDirectory("");
+        Backup first = lab.backup(volume);
+        var _ = first.restore().toDirectory(lab.at(copy), Existing.REFUSE);
+        var earlier = new WrittenTree(first.tree(), WrittenTree.newestChange(lab.at(copy), Transfer.DEFAULT));
+        lab.sh(volume, changing("table", 3, 100, 384));
+        lab.sh(copy, isTouched ? "sleep 0.1\n" + changing("table", 200) : ":");
+        var host = new FakeEventfulHost(lab.host);
+
+        RestoredTree restored = next(volume, first)
+                .restore()
+                .toDirectory(host.at(copy), Existing.REPLACE, ExcludedPaths.NONE, Optional.of(earlier));
+
+        assertThat(lab.describe(copy)).containsExactlyElementsOf(lab.describe(volume));
+        assertThat(restored.writtenBytes()).isEqualTo((isTouched ? 3 : 2) * PIECE + 8192);
+        assertThat(host.actions.contains("hashes")).isEqualTo(isTouched);
+    }
+
+    @Test
+    void aDeviceIsBackedUpAndRestoredInItsChangedPieces() {
+        String images = lab.newDirectory("head -c 8M /dev/urandom >disk; truncate -s 16M disk");
+        String device = lab.sh(images, "losetup --find --show disk");
+        try {
+            Backup last = device(device, Optional.empty());
+            for (int page : new int[] {10, 200}) {
+                lab.sh(images, changing(device, page));
+                last = device(device, Optional.of(last));
+            }
+            String before = lab.sh(images, "sha256sum " + device);
+            lab.sh(images, changing(device, 300, 2000));
+
+            RestoredTree restored = last.restore().toDevice(lab.host, device);
+
+            assertThat(last.result().transferredBytes()).isLessThan(2 * PIECE);
+            assertThat(restored.writtenBytes()).isEqualTo(PIECE + Pieces.BYTES);
+            assertThat(lab.sh(images, "sha256sum " + device)).isEqualTo(before);
+        } finally {
+            lab.host.output("losetup", "--detach", device);
+        }
+    }
+
+    private Backup device(String path, Optional<Backup> previous) {
+        return lab.backup(
+                Transfer.DEFAULT,
+                capture -> capture.device(lab.host, path, "data", previous.flatMap(Backup::asPrevious)));
+    }
+}
