@@ -56,14 +56,14 @@ final class ContentWriter {
     /** Saves the current member of an archive, which has the given size. */
     List<Id> member(TarReader tar, Entry entry, long size) throws IOException {
         if (size <= Pieces.SMALL_BYTES) {
-            return size == 0 ? List.of() : List.of(save(read(tar, (int) size)));
+            return size == 0 ? List.of() : whole(tar, (int) size);
         }
         var in = new PushbackInputStream(tar, SQLITE_HEADER.length);
         byte[] header = in.readNBytes(SQLITE_HEADER.length);
         in.unread(header);
         boolean isDatabase = rules.isDatabase(entry) || Arrays.equals(header, SQLITE_HEADER);
         if (!isDatabase && size <= Pieces.LARGE_FILE_BYTES) {
-            return size > Chunker.MIN ? stream(in, _ -> {}) : List.of(save(read(in, (int) size)));
+            return size > Chunker.MIN ? stream(in, _ -> {}) : whole(in, (int) size);
         }
         CutRules.Layout layout = layout(size, entry.earlier(), isDatabase, entry.state() == Entry.State.MODIFIED);
         Cuts cuts = layout.cuts();
@@ -73,10 +73,10 @@ final class ContentWriter {
             Optional<Id> zeros = Pieces.zeros(length);
             if (zeros.isPresent() && cuts.start(piece) >= header.length && tar.skipHole(length)) {
                 ids.add(stored(zeros.get()));
-                progress.advance(length);
             } else {
                 save(read(in, length), cuts.start(piece), layout, ids);
             }
+            progress.advance(length);
         }
         return ids;
     }
@@ -142,6 +142,7 @@ final class ContentWriter {
                 for (int piece = 0; piece < cuts.count(); piece++) {
                     if (unknown.get(piece)) {
                         save(read(command.output(), cuts.length(piece)), cuts.start(piece), layout, ids);
+                        progress.advance(cuts.length(piece));
                     } else {
                         ids.add(known[piece]);
                     }
@@ -154,13 +155,18 @@ final class ContentWriter {
         return ids;
     }
 
-    private byte[] read(InputStream in, int length) throws IOException {
+    private static byte[] read(InputStream in, int length) throws IOException {
         byte[] piece = new byte[length];
         if (in.readNBytes(piece, 0, length) < length) {
             throw new EOFException();
         }
-        progress.advance(length);
         return piece;
+    }
+
+    private List<Id> whole(InputStream in, int length) throws IOException {
+        Id id = save(read(in, length));
+        progress.advance(length);
+        return List.of(id);
     }
 
     /** Saves a piece as one blob or as small ones, and appends their IDs. */
