@@ -138,7 +138,7 @@ final class UnattendedTest {
         String last = json(backups.jangada("backup incidents -o json"))
                 .at("/recorded/until")
                 .asText();
-        backups.jangada("restore -n shop --yes --from backup:@" + last);
+        backups.jangada("restore -n shop --no-volumes --yes --from backup:@" + last);
         assertThat(lab.kubectl("get", "configmap", "orders", "-n", "shop", "-o", "jsonpath={.data.last}"))
                 .isEqualTo("4711");
     }
