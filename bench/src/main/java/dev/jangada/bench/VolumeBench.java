@@ -1,7 +1,7 @@
 package dev.jangada.bench;
 
-import dev.jangada.lab.Parts;
-import dev.jangada.lab.SshServer;
+import static dev.jangada.bench.VolumeOverSsh.field;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -13,8 +13,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Volume backups over SSH against restic reading the same files locally, and further backups against {@code find}. The SSH server, tar and
- * Jangada share this machine. Needs root.
+ * First backups of a {@link VolumeOverSsh} against restic, and further backups against {@code find}. Needs root.
  */
 final class VolumeBench {
 
@@ -40,18 +39,12 @@ final class VolumeBench {
     /** The cases of the manual. */
     static final List<Case> ALL = List.of(new Case(Shape.LARGE, 4_000), new Case(Shape.SMALL, 235_000));
 
-    private final Path jangada;
-    private final Path work;
+    private final VolumeOverSsh lab;
     private final Path data;
-    private final Path repository;
-    private final SshServer server;
 
-    private VolumeBench(Path jangada, Path work, SshServer server) {
-        this.jangada = jangada;
-        this.work = work;
-        this.data = work.resolve("data");
-        this.repository = work.resolve("repository");
-        this.server = server;
+    private VolumeBench(VolumeOverSsh lab) {
+        this.lab = lab;
+        this.data = lab.data;
     }
 
     static List<Case> cases(Shape shape, List<Integer> sizes) {
@@ -63,18 +56,8 @@ final class VolumeBench {
                 "| volume | heap | restic | Jangada | ratio | CPU: restic, Jangada | memory: restic, Jangada | transferred "
                         + "| find | unchanged | ratio | unchanged, whole process |\n" + "|---".repeat(12) + "|");
         for (Case each : cases) {
-            Path work = Files.createTempDirectory(scratch, "volume-");
-            try (SshServer server = SshServer.start()) {
-                Path key = Files.createDirectory(work.resolve(".ssh")).resolve("id_ed25519");
-                SshServer.newKey(key, "ed25519", "");
-                server.authorize(Path.of(key + ".pub"));
-                Files.writeString(
-                        key.resolveSibling("known_hosts"),
-                        "[127.0.0.1]:" + server.port() + " "
-                                + Files.readString(server.publicHostKeys().getFirst()));
-                new VolumeBench(jangada, work, server).measure(each);
-            } finally {
-                Fillings.delete(work);
+            try (var lab = new VolumeOverSsh(jangada, scratch)) {
+                new VolumeBench(lab).measure(each);
             }
         }
     }
@@ -82,9 +65,7 @@ final class VolumeBench {
     private void measure(Case volume) throws IOException {
         int files = fill(volume);
         String heap = files > MAX_FILES_FOR_USUAL_HEAP ? "1024m" : "512m";
-        newRepository();
-        CpuRun restic = restic("backup", data.toString());
-        newRepository();
+        CpuRun restic = lab.restic("backup", data.toString());
         Run first = jangada(heap, files);
         var unchanged = new ArrayList<Run>();
         var finds = new ArrayList<Double>();
@@ -150,46 +131,11 @@ final class VolumeBench {
         return files;
     }
 
-    /** Also flushes the disk, so that neither program waits for what was written before it. */
-    private void newRepository() {
-        Fillings.delete(repository);
-        restic("init");
-        CpuRun.of(List.of("sync", "-f", work.toString()), Map.of());
-    }
-
-    private CpuRun restic(String... arguments) {
-        var words = new ArrayList<>(
-                List.of(Parts.path("restic").toString(), "--quiet", "--no-cache", "-r", repository.toString()));
-        words.addAll(List.of(arguments));
-        return CpuRun.of(words, Map.of("RESTIC_PASSWORD", "bench"));
-    }
-
-    /** Runs the shipped launcher with another main class, because the command itself needs a cluster. */
     private Run jangada(String heap, int files) throws IOException {
-        Run run = Run.of(
-                Launcher.command(
-                        jangada,
-                        VolumeOnce.class,
-                        "backup",
-                        "create",
-                        repository.toString(),
-                        data.toString(),
-                        work.toString(),
-                        Integer.toString(server.port())),
-                Map.of(
-                        "RESTIC_PASSWORD",
-                        "bench",
-                        "JANGADA_JAVA_OPTS",
-                        files > MAX_FILES_FOR_USUAL_HEAP ? "-Xmx" + heap : "",
-                        Launcher.CLASS_PATH,
-                        System.getProperty("java.class.path")));
+        Run run = lab.backUp(files > MAX_FILES_FOR_USUAL_HEAP ? "-Xmx" + heap : "");
         if ((long) field(run, 2) != files) {
             throw new IllegalStateException("not " + files + " files: " + run.output());
         }
         return run;
-    }
-
-    private static double field(Run run, int number) {
-        return Double.parseDouble(run.output().strip().split(" ", -1)[number]);
     }
 }

@@ -6,6 +6,7 @@ import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.capture.PreviousCapture;
 import dev.jangada.filetree.capture.TreeCapture;
+import dev.jangada.filetree.restore.TreeRestore;
 import dev.jangada.hosts.inventory.Become;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostValue;
@@ -27,14 +28,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One backup of a directory over SSH on loopback, in a JVM of its own. Prints the seconds that it took once the repository was locked, the index loaded and the connection
+ * One backup or restore of a directory over SSH on loopback, in a JVM of its own. A backup prints the seconds that it took once the repository was locked, the index loaded and the connection
  * open, the CPU seconds of the process, the files, and the transferred bytes. The passphrase is in the environment.
  */
 public final class VolumeOnce {
 
     private VolumeOnce() {}
 
-    /** Arguments: the launcher's {@code backup create}, the repository, the directory, the home directory with SSH keys, the port. */
+    /** Arguments: the launcher's {@code backup create} or {@code volumes restore}, the repository, the directory, the home directory with SSH keys, the port. */
     public static void main(String[] arguments) {
         Path home = Path.of(arguments[4]);
         var host = new Host(
@@ -57,6 +58,11 @@ public final class VolumeOnce {
                 var connector = new SshConnector(
                         user, SshPrompt.nobody(_ -> {}), Map.of(), Optional.empty(), SshConnector.USUAL_LIMIT)) {
             HostDirectory source = HostDirectory.of(connector.connect(host), arguments[3]);
+            if (arguments[1].equals("restore")) {
+                var _ = new TreeRestore(last(repository).orElseThrow().tree(), List.of(), Transfer.DEFAULT)
+                        .toDirectory(source, TreeRestore.Existing.REPLACE);
+                return;
+            }
             // A run loads the index and waits for a lock once for all its volumes.
             RepositoryLock runLock = repository.locks().lockShared();
             repository.writeWithMediumBuffers(runLock).close();
@@ -74,18 +80,21 @@ public final class VolumeOnce {
         }
     }
 
+    private static Optional<PreviousCapture> last(Repository repository) {
+        return repository.snapshots().all().values().stream()
+                .max(Comparator.comparing(Snapshot::time))
+                .map(last -> new PreviousCapture(
+                        new StoredTree(
+                                repository,
+                                repository.tree(last.tree()).find("data").orElseThrow()),
+                        last.tags().getFirst()));
+    }
+
     private static CapturedTree backUp(Repository repository, RepositoryLock runLock, HostDirectory source) {
         try (var writer = repository.writeWithMediumBuffers(runLock)) {
-            Optional<PreviousCapture> previous = repository.snapshots().all().values().stream()
-                    .max(Comparator.comparing(Snapshot::time))
-                    .map(last -> new PreviousCapture(
-                            new StoredTree(
-                                    repository,
-                                    repository.tree(last.tree()).find("data").orElseThrow()),
-                            last.tags().getFirst()));
             // The files were written just now, but stand for old ones.
             CapturedTree result = new TreeCapture(writer, Transfer.DEFAULT.withSettleTime(Duration.ZERO))
-                    .directory(source, "data", previous);
+                    .directory(source, "data", last(repository));
             writer.root().entry(result.node());
             writer.finish(tree -> new Snapshot(
                     Instant.now(),
