@@ -11,6 +11,7 @@ import java.time.Duration;
  * @param settleTime how long the content of a file can change after its change time, as with mapped memory; a file that was younger than
  *     this is read again by the next capture
  * @param heartbeatTimeout after how long without a sign of life from this process a host ends the commands, in whole seconds
+ * @param crossesLink false if this process runs on the host, where reading a file costs less than letting the host hash it
  */
 public record Transfer(
         BandwidthLimit bandwidth,
@@ -18,7 +19,8 @@ public record Transfer(
         Path scratch,
         Progress progress,
         Duration settleTime,
-        Duration heartbeatTimeout) {
+        Duration heartbeatTimeout,
+        boolean crossesLink) {
 
     /** No bandwidth limit, no progress reports, and the system's temporary directory. */
     public static final Transfer DEFAULT = new Transfer(
@@ -27,7 +29,8 @@ public record Transfer(
             Path.of(System.getProperty("java.io.tmpdir")),
             (_, _) -> {},
             Duration.ofMinutes(10),
-            Duration.ofSeconds(90));
+            Duration.ofSeconds(90),
+            true);
 
     /** Receives progress, often and from any thread, but not concurrently. */
     @FunctionalInterface
@@ -42,26 +45,30 @@ public record Transfer(
     }
 
     public Transfer withBandwidth(BandwidthLimit other) {
-        return new Transfer(other, stallTimeout, scratch, progress, settleTime, heartbeatTimeout);
+        return new Transfer(other, stallTimeout, scratch, progress, settleTime, heartbeatTimeout, crossesLink);
     }
 
     public Transfer withStallTimeout(Duration other) {
-        return new Transfer(bandwidth, other, scratch, progress, settleTime, heartbeatTimeout);
+        return new Transfer(bandwidth, other, scratch, progress, settleTime, heartbeatTimeout, crossesLink);
     }
 
     public Transfer withScratch(Path other) {
-        return new Transfer(bandwidth, stallTimeout, other, progress, settleTime, heartbeatTimeout);
+        return new Transfer(bandwidth, stallTimeout, other, progress, settleTime, heartbeatTimeout, crossesLink);
     }
 
     public Transfer withProgress(Progress other) {
-        return new Transfer(bandwidth, stallTimeout, scratch, other, settleTime, heartbeatTimeout);
+        return new Transfer(bandwidth, stallTimeout, scratch, other, settleTime, heartbeatTimeout, crossesLink);
     }
 
     public Transfer withSettleTime(Duration other) {
-        return new Transfer(bandwidth, stallTimeout, scratch, progress, other, heartbeatTimeout);
+        return new Transfer(bandwidth, stallTimeout, scratch, progress, other, heartbeatTimeout, crossesLink);
     }
 
     public Transfer withHeartbeatTimeout(Duration other) {
-        return new Transfer(bandwidth, stallTimeout, scratch, progress, settleTime, other);
+        return new Transfer(bandwidth, stallTimeout, scratch, progress, settleTime, other, crossesLink);
+    }
+
+    public Transfer withoutLink() {
+        return new Transfer(bandwidth, stallTimeout, scratch, progress, settleTime, heartbeatTimeout, false);
     }
 }

@@ -131,6 +131,22 @@ final class ChangedPiecesTest {
     }
 
     @Test
+    void onTheHostItselfAFileIsReadInsteadOfHashed() {
+        String volume = lab.newDirectory("echo 15 >PG_VERSION; head -c 8M /dev/urandom >table; truncate -s 68M table");
+        Backup first = lab.backup(volume);
+        lab.sh(volume, changing("table", 3, 8000));
+        var host = new FakeEventfulHost(lab.host);
+
+        Backup second = lab.backup(
+                TreeLab.SETTLED.withoutLink(),
+                capture -> capture.directory(host.at(volume), "data", first.asPrevious()));
+
+        assertThat(host.actions).doesNotContain("hashes");
+        assertThat(stored(second)).isLessThan(2 * PIECE);
+        lab.assertRestoresAs(second, volume);
+    }
+
+    @Test
     void aLargeFileThatIsReplacedKeepsLargePieces() {
         String volume = lab.newDirectory("head -c 8M /dev/urandom >dump; truncate -s 68M dump");
         Backup first = lab.backup(volume);

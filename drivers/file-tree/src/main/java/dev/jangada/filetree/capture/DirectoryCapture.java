@@ -138,7 +138,7 @@ final class DirectoryCapture implements AutoCloseable {
 
     private EntrySpool fetch(EntrySpool planned) {
         EntrySpool fetched = spool();
-        new Fetcher(remote, content, progress, transfer.scratch()).fetch(planned, fetched::add);
+        new Fetcher(remote, content, progress, transfer).fetch(planned, fetched::add);
         if (!remote.maySquashRoot() || !fetched.open().anyMatch(entry -> entry.state() == Entry.State.MISSING)) {
             return fetched;
         }
@@ -166,7 +166,7 @@ final class DirectoryCapture implements AutoCloseable {
         try (EntrySpool late = spool()) {
             byReader.forEach((reader, entries) -> {
                 try (entries) {
-                    new Fetcher(remote.as(reader), content, progress, transfer.scratch()).fetch(entries, late::add);
+                    new Fetcher(remote.as(reader), content, progress, transfer).fetch(entries, late::add);
                 } catch (Problem problem) {
                     // The owner cannot even enter the directory, so these entries stay missing.
                     if (problem.message() != TreeMessage.NOT_PERMITTED) {

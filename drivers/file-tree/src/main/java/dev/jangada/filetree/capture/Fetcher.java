@@ -1,5 +1,6 @@
 package dev.jangada.filetree.capture;
 
+import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.entry.ByteProgress;
 import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.EntrySpool;
@@ -30,17 +31,19 @@ final class Fetcher {
     private final ContentWriter content;
     private final ByteProgress progress;
     private final Path scratch;
+    private final boolean crossesLink;
     /** The first name of each file with hard links; complete once it has been read. */
     private final Map<Entry.Inode, Entry> firstLinks = new HashMap<>();
 
     private boolean skipsHoles = true;
     private long bytes;
 
-    Fetcher(RemoteDirectory remote, ContentWriter content, ByteProgress progress, Path scratch) {
+    Fetcher(RemoteDirectory remote, ContentWriter content, ByteProgress progress, Transfer transfer) {
         this.remote = remote;
         this.content = content;
         this.progress = progress;
-        this.scratch = scratch;
+        this.scratch = transfer.scratch();
+        this.crossesLink = transfer.crossesLink();
     }
 
     /** Passes all entries of the plan on, each stored or missing instead of pending. Call it once. */
@@ -100,6 +103,9 @@ final class Fetcher {
     }
 
     private Entry large(Entry entry) {
+        if (!crossesLink) {
+            return whole(entry);
+        }
         RemoteFile file = remote.file(entry);
         CutRules.Layout layout = content.layout(entry);
         boolean isWorthHashing = hasNoBlocks(entry)

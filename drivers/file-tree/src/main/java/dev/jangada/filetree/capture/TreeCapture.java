@@ -72,7 +72,9 @@ public record TreeCapture(SnapshotWriter writer, Transfer transfer) {
         CutRules.Layout layout = content.layout(device.size(), earlier, false, true);
         try {
             List<Id> pieces = content.pieces(
-                    device, layout, previous.isPresent() || content.isPartlyStored(device, layout.cuts()));
+                    device,
+                    layout,
+                    transfer.crossesLink() && (previous.isPresent() || content.isPartlyStored(device, layout.cuts())));
             return file(name, device.size(), pieces, device.script().transferredBytes());
         } catch (ContentWriter.CutShort e) {
             throw e.problem;

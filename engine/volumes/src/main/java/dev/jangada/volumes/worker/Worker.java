@@ -131,7 +131,7 @@ public final class Worker {
     }
 
     private Transfer transfer() {
-        return Transfer.DEFAULT.withProgress((done, total) -> {
+        return Transfer.DEFAULT.withoutLink().withProgress((done, total) -> {
             if (done == total || System.nanoTime() - reportedAt >= PROGRESS_INTERVAL.toNanos()) {
                 reportedAt = System.nanoTime();
                 reply(new Reply.Progress(done, total));
