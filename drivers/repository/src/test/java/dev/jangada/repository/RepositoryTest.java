@@ -24,11 +24,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("release")
@@ -237,6 +239,22 @@ class RepositoryTest {
                 .start(directory.toString())) {
             assertThat(child.awaitLine(line -> line.startsWith("one"), Duration.ofMinutes(3)))
                     .isEqualTo("one of 8 bytes among 150000");
+        }
+    }
+
+    /** 100 GB of a busy database, with the launcher's heap. */
+    @Test
+    @Tag("nightly")
+    @Timeout(1800)
+    void millionsOfPiecesFitIntoTheUsualHeap() {
+        try (var child = dev.jangada.lab.JavaCommand.of(ManyNights.class)
+                .withOptions("-Xmx512m", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED")
+                .start(directory.toString(), "100")) {
+            for (String step : List.of("entries 45", "intact true", "pruned true", "right 8192")) {
+                String word = step.substring(0, step.indexOf(' '));
+                assertThat(child.awaitLine(line -> line.startsWith(word), Duration.ofMinutes(20)))
+                        .startsWith(step);
+            }
         }
     }
 
