@@ -1,8 +1,6 @@
 package dev.jangada.filetree;
 
-import static dev.jangada.problem.Problems.hasProblem;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.filetree.TreeLab.Backup;
 import dev.jangada.filetree.entry.Pieces;
@@ -10,7 +8,10 @@ import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore.Existing;
 import dev.jangada.filetree.restore.WrittenTree;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -156,14 +157,42 @@ final class ChangedPiecesTest {
     }
 
     @Test
-    void aLinkIntoADatabaseStaysALink() {
-        String volume = lab.newDirectory(
-                "mkdir archive pg; echo 15 >pg/PG_VERSION; head -c 1M /dev/urandom >pg/segment; ln pg/segment archive");
+    void aDumpThatIsWrittenAnewKeepsLargePieces() {
+        String volume = lab.newDirectory("head -c 16M /dev/urandom >dump; truncate -s 68M dump");
+        Backup first = lab.backup(volume);
+        lab.sh(volume, "dd if=/dev/urandom of=dump bs=1M seek=1 count=15 conv=notrunc status=none");
 
-        Backup backup = lab.backup(volume);
+        assertThat(next(volume, first).tree().get("dump").content()).hasSize(17);
+    }
 
-        assertThat(backup.tree().get("archive/segment").content()).hasSize(16);
-        lab.assertRestoresAs(backup, volume);
+    @Test
+    void namesWithDifferentHistoriesStayLinked() {
+        String volume = lab.newDirectory("mkdir a b; head -c 2M /dev/urandom >a/table; ln a/table b");
+        Backup first = lab.backup(volume);
+        lab.sh(volume, "mv b c; echo 15 >c/PG_VERSION");
+
+        lab.assertRestoresAs(next(volume, first), volume);
+    }
+
+    /** A mapped file is read twice, and its first read is not yet in the index then. */
+    @Test
+    void aSecondReadIsCutAsTheFirst() throws IOException {
+        String volume = lab.newDirectory("head -c 12M /dev/urandom >table; truncate -s 68M table");
+        Backup first = lab.backup(volume);
+        lab.sh(volume, "echo 15 >PG_VERSION\n" + changing("table", 3));
+        try (var arena = Arena.ofConfined();
+                FileChannel file =
+                        FileChannel.open(Path.of(volume, "table"), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            var _ = file.map(FileChannel.MapMode.READ_WRITE, 0, 1, arena);
+            var host = new FakeEventfulHost(lab.host);
+
+            Backup second = lab.backup(
+                    Transfer.DEFAULT, capture -> capture.directory(host.at(volume), "data", first.asPrevious()));
+
+            assertThat(host.actions).containsSubsequence("hashes", "hashes");
+            assertThat(second.result().rewritten().examples()).isEmpty();
+            assertThat(second.result().transferredBytes()).isLessThan(Pieces.BYTES + 2 * OVERHEAD);
+        }
     }
 
     @ParameterizedTest
@@ -223,7 +252,7 @@ final class ChangedPiecesTest {
     }
 
     @Test
-    void aPatchThatIsCutFailsAndIsFinishedByTheNextRestore() {
+    void aFileIsWrittenWholeIfItsPatchFails() {
         String volume = lab.newDirectory("echo 15 >PG_VERSION; head -c 3M /dev/urandom >table");
         List<String> before = lab.describe(volume);
         Backup backup = lab.backup(volume);
@@ -232,13 +261,8 @@ final class ChangedPiecesTest {
                 .cutting("patch", PIECE + PIECE / 2)
                 .at(volume);
 
-        assertThatThrownBy(() -> backup.restore().toDirectory(cut, Existing.REPLACE))
-                .satisfies(hasProblem(TreeMessage.WRITE_FAILED));
-
-        assertThat(backup.restore()
-                        .toDirectory(lab.at(volume), Existing.REPLACE)
-                        .writtenBytes())
-                .isEqualTo(2 * PIECE);
+        assertThat(backup.restore().toDirectory(cut, Existing.REPLACE).writtenBytes())
+                .isEqualTo(3 << 20);
         assertThat(lab.describe(volume)).containsExactlyElementsOf(before);
     }
 

@@ -55,18 +55,20 @@ final class ContentWriter {
 
     /** Saves the current member of an archive, which has the given size. */
     List<Id> member(TarReader tar, Entry entry, long size) throws IOException {
-        if (size <= Pieces.SMALL_BYTES) {
-            return size == 0 ? List.of() : whole(tar, (int) size);
+        if (size <= Pieces.SMALL_FILE_BYTES) {
+            List<Id> whole = size == 0 ? List.of() : List.of(save(read(tar, (int) size)));
+            progress.advance(size);
+            return whole;
         }
         var in = new PushbackInputStream(tar, SQLITE_HEADER.length);
         byte[] header = in.readNBytes(SQLITE_HEADER.length);
         in.unread(header);
         boolean isDatabase = rules.isDatabase(entry) || Arrays.equals(header, SQLITE_HEADER);
         if (!isDatabase && size <= Pieces.LARGE_FILE_BYTES) {
-            return size > Chunker.MIN ? stream(in, _ -> {}) : whole(in, (int) size);
+            return stream(in, _ -> {});
         }
-        CutRules.Layout layout = layout(size, entry.earlier(), isDatabase, entry.state() == Entry.State.MODIFIED);
-        Cuts cuts = layout.cuts();
+        Refinement refinement = plan(size, entry.earlier(), isDatabase, entry.state() == Entry.State.MODIFIED);
+        Cuts cuts = refinement.layout.cuts();
         var ids = new ArrayList<Id>();
         for (int piece = 0; piece < cuts.count(); piece++) {
             int length = cuts.length(piece);
@@ -74,7 +76,7 @@ final class ContentWriter {
             if (zeros.isPresent() && cuts.start(piece) >= header.length && tar.skipHole(length)) {
                 ids.add(stored(zeros.get()));
             } else {
-                save(read(in, length), cuts.start(piece), layout, ids);
+                save(read(in, length), piece, refinement, ids);
             }
             progress.advance(length);
         }
@@ -82,17 +84,17 @@ final class ContentWriter {
     }
 
     /** Decides where a large file is cut. */
-    CutRules.Layout layout(Entry file) {
-        return layout(file.node().size(), file.earlier(), rules.isDatabase(file), file.state() == Entry.State.MODIFIED);
+    Refinement plan(Entry file) {
+        return plan(file.node().size(), file.earlier(), rules.isDatabase(file), file.state() == Entry.State.MODIFIED);
     }
 
     /** @param earlier the blobs of the stored version; from one that is lost, the cuts are not known */
-    CutRules.Layout layout(long size, List<Id> earlier, boolean isDatabase, boolean isModified) {
+    Refinement plan(long size, List<Id> earlier, boolean isDatabase, boolean isModified) {
         int[] lengths = earlier.stream()
                 .mapToInt(this::length)
                 .takeWhile(length -> length > 0 && length <= Chunker.MAX)
                 .toArray();
-        return rules.layout(size, lengths, isDatabase, isModified);
+        return new Refinement(rules.layout(size, lengths, isDatabase, isModified), earlier, writer);
     }
 
     /** Saves a stream in chunks that are cut by content, and reports their lengths. */
@@ -122,8 +124,8 @@ final class ContentWriter {
      * @param comparesHashes whether the host hashes all pieces first, so that only unknown ones are transferred
      * @throws CutShort if the host has sent less than the size of the file
      */
-    List<Id> pieces(RemoteFile file, CutRules.Layout layout, boolean comparesHashes) throws CutShort {
-        Cuts cuts = layout.cuts();
+    List<Id> pieces(RemoteFile file, Refinement refinement, boolean comparesHashes) throws CutShort {
+        Cuts cuts = refinement.layout.cuts();
         var known = new Id[cuts.count()];
         BitSet unknown = cuts.all();
         if (comparesHashes) {
@@ -141,7 +143,7 @@ final class ContentWriter {
             try {
                 for (int piece = 0; piece < cuts.count(); piece++) {
                     if (unknown.get(piece)) {
-                        save(read(command.output(), cuts.length(piece)), cuts.start(piece), layout, ids);
+                        save(read(command.output(), cuts.length(piece)), piece, refinement, ids);
                         progress.advance(cuts.length(piece));
                     } else {
                         ids.add(known[piece]);
@@ -163,34 +165,24 @@ final class ContentWriter {
         return piece;
     }
 
-    private List<Id> whole(InputStream in, int length) throws IOException {
-        Id id = save(read(in, length));
-        progress.advance(length);
-        return List.of(id);
-    }
-
     /** Saves a piece as one blob or as small ones, and appends their IDs. */
-    private void save(byte[] piece, long start, CutRules.Layout layout, List<Id> ids) {
-        int small = layout.smallBytes();
+    private void save(byte[] piece, int number, Refinement refinement, List<Id> ids) {
         Id id = Pieces.zeros(piece.length)
                 .filter(_ -> Pieces.isZero(piece, 0, piece.length))
                 .map(this::stored)
                 .orElseGet(() -> Id.of(piece));
-        if (piece.length <= small || has(id) || !(start < layout.refinedBytes() || beginsAsStored(piece, small))) {
+        if (has(id) || !refinement.pays(number, piece)) {
             writer.save(Blob.data(id), piece);
             ids.add(noted(id, piece));
             return;
         }
+        int small = refinement.layout.smallBytes();
+        long start = refinement.layout.cuts().start(number);
         for (int from = 0; from < piece.length; ) {
             int to = (int) Math.min(piece.length, from + small - (start + from) % small);
             ids.add(save(Arrays.copyOfRange(piece, from, to)));
             from = to;
         }
-    }
-
-    /** A file that was renamed has no earlier version at its path, but may be stored in small pieces. */
-    private boolean beginsAsStored(byte[] piece, int small) {
-        return !Pieces.isZero(piece, 0, small) && has(Id.of(piece, small));
     }
 
     private Id save(byte[] data) {

@@ -24,18 +24,16 @@ final class CutRules {
     /** The files and directories of databases that overwrite pages in place. */
     private final Set<TreePath> databases = new HashSet<>();
 
-    /** All names of a file must be cut alike, or a restore would not link them. */
-    private final Set<Long> linkedToDatabases = new HashSet<>();
-
     private long bytesInSmallPieces;
 
     /**
      * How one file is cut.
      *
      * @param smallBytes the length of small pieces
-     * @param refinedBytes a piece that begins before this and has changed is stored in small ones
+     * @param isPaged whether every new or changed piece is stored in small ones
+     * @param modifiedPieces how many pieces have the cuts of a version that was changed in place
      */
-    record Layout(Cuts cuts, int smallBytes, long refinedBytes) {}
+    record Layout(Cuts cuts, int smallBytes, boolean isPaged, int modifiedPieces) {}
 
     /** Returns the rules for a volume that has these entries. */
     static CutRules of(EntrySpool entries) {
@@ -60,16 +58,12 @@ final class CutRules {
 
     private void count(Entry entry) {
         long size = entry.node().size();
-        if (!entry.isFile() || size <= Pieces.SMALL_BYTES) {
+        if (!entry.isFile() || size <= Pieces.SMALL_FILE_BYTES) {
             return;
-        }
-        boolean isDatabase = isDatabase(entry);
-        if (isDatabase && entry.node().links() > 1) {
-            linkedToDatabases.add(entry.node().inode());
         }
         boolean isRefined = entry.state() == Entry.State.MODIFIED
                 || entry.node().content().size() > 2 * Math.ceilDiv(size, Pieces.BYTES);
-        bytesInSmallPieces += isDatabase || (size > Pieces.LARGE_FILE_BYTES && isRefined) ? size : 0;
+        bytesInSmallPieces += isDatabase(entry) || (size > Pieces.LARGE_FILE_BYTES && isRefined) ? size : 0;
     }
 
     /** Whether the names in the volume show that a file belongs to a database with pages. */
@@ -78,8 +72,7 @@ final class CutRules {
         while (!path.isRoot() && !databases.contains(path)) {
             path = path.parent();
         }
-        return databases.contains(path)
-                || linkedToDatabases.contains(file.node().inode());
+        return databases.contains(path);
     }
 
     /**
@@ -104,8 +97,8 @@ final class CutRules {
             // A table that grows by a page each night would otherwise get a piece for each.
             kept = Cuts.of(Arrays.copyOf(earlier, earlier.length - 1));
         }
-        return isDatabase || (isModified && beginsSmall)
-                ? new Layout(kept.resized(size, small), small, size)
-                : new Layout(kept.resized(size, Pieces.BYTES), small, isModified ? earlierSize : 0);
+        boolean isPaged = isDatabase || (isModified && beginsSmall);
+        return new Layout(
+                kept.resized(size, isPaged ? small : Pieces.BYTES), small, isPaged, isModified ? kept.count() : 0);
     }
 }

@@ -107,23 +107,24 @@ final class Fetcher {
             return whole(entry);
         }
         RemoteFile file = remote.file(entry);
-        CutRules.Layout layout = content.layout(entry);
+        Refinement refinement = content.plan(entry);
         boolean isWorthHashing = hasNoBlocks(entry)
                 || entry.allocatedBytes() > file.size() / MOSTLY_HOLES
-                        && (entry.state() != Entry.State.LISTED || content.isPartlyStored(file, layout.cuts()));
-        return (isWorthHashing ? unknownPieces(entry, file, layout) : Optional.<Entry>empty())
+                        && (entry.state() != Entry.State.LISTED
+                                || content.isPartlyStored(file, refinement.layout.cuts()));
+        return (isWorthHashing ? unknownPieces(entry, file, refinement) : Optional.<Entry>empty())
                 .orElseGet(() -> whole(entry));
     }
 
     /** Empty if the file is no longer as it was listed. */
-    private Optional<Entry> unknownPieces(Entry entry, RemoteFile file, CutRules.Layout layout) {
+    private Optional<Entry> unknownPieces(Entry entry, RemoteFile file, Refinement refinement) {
         try (RemoteCommand command = file.header()) {
             TarReader.Member header = new TarReader(command.output()).next();
             command.finish();
             return header == null || header.type() != NodeType.FILE
                     ? Optional.empty()
                     : Optional.of(entry.withContent(
-                            file.size(), content.pieces(file, layout, true), header.extendedAttributes()));
+                            file.size(), content.pieces(file, refinement, true), header.extendedAttributes()));
         } catch (IOException | ContentWriter.CutShort e) {
             return Optional.empty();
         }

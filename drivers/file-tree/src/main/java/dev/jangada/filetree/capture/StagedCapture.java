@@ -129,7 +129,7 @@ final class StagedCapture {
     /** The staged files that can have several pieces, each with its version from before the pause. */
     private Map<TreePath, Entry> youngFiles(Listing listing, PreviousCapture first) {
         Predicate<Entry> isWanted = entry -> entry.isPending()
-                && entry.node().size() > Pieces.SMALL_BYTES
+                && entry.node().size() > Pieces.SMALL_FILE_BYTES
                 && !isSettled(entry, first.settledBefore());
         var young = new HashMap<TreePath, Entry>();
         if (listing.unsorted().anyMatch(isWanted)) {

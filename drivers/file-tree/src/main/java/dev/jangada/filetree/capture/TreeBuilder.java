@@ -2,6 +2,7 @@ package dev.jangada.filetree.capture;
 
 import dev.jangada.filetree.TreeMessage;
 import dev.jangada.filetree.entry.Entry;
+import dev.jangada.filetree.entry.Pieces;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
@@ -11,10 +12,12 @@ import dev.jangada.repository.format.TreeEncoder;
 import dev.jangada.repository.write.SnapshotWriter;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Saves sorted entries as trees. Only the directories above the current entry are in memory. */
+/** Saves sorted entries as trees. Of the directories, only those above the current entry are in memory. */
 final class TreeBuilder {
 
     /** Room for the next node and the end of the tree. */
@@ -22,6 +25,9 @@ final class TreeBuilder {
 
     private final SnapshotWriter writer;
     private final Deque<Directory> open = new ArrayDeque<>();
+
+    /** The blobs of the larger files with hard links. */
+    private final Map<Entry.Inode, Node> firstLinks = new HashMap<>();
 
     private record Directory(Entry entry, TreeEncoder nodes) {}
 
@@ -45,8 +51,20 @@ final class TreeBuilder {
         if (entry.isDirectory()) {
             open.push(new Directory(entry, new TreeEncoder()));
         } else {
-            append(entry.node());
+            append(withBlobsOfFirstLink(entry));
         }
+    }
+
+    /** The cuts follow the history of each path, but a restore links only names that have the same blobs. */
+    private Node withBlobsOfFirstLink(Entry entry) {
+        Node node = entry.node();
+        return entry.sharedInode()
+                .filter(_ -> node.size() > Pieces.SMALL_FILE_BYTES)
+                .map(inode -> firstLinks.putIfAbsent(
+                        new Entry.Inode(inode.device(), inode.number(), inode.changed(), List.of()), node))
+                .filter(first -> first.size() == node.size())
+                .map(first -> node.withContent(node.size(), first.content(), node.extendedAttributes()))
+                .orElse(node);
     }
 
     /** Returns the root, which was the first entry. */

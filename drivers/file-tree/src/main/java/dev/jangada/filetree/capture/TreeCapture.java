@@ -69,12 +69,13 @@ public record TreeCapture(SnapshotWriter writer, Transfer transfer) {
         progress.expect(device.size());
         var content = new ContentWriter(writer, progress);
         List<Id> earlier = previous.map(found -> found.tree().root().content()).orElse(List.of());
-        CutRules.Layout layout = content.layout(device.size(), earlier, false, true);
+        Refinement refinement = content.plan(device.size(), earlier, false, true);
         try {
             List<Id> pieces = content.pieces(
                     device,
-                    layout,
-                    transfer.crossesLink() && (previous.isPresent() || content.isPartlyStored(device, layout.cuts())));
+                    refinement,
+                    transfer.crossesLink()
+                            && (previous.isPresent() || content.isPartlyStored(device, refinement.layout.cuts())));
             return file(name, device.size(), pieces, device.script().transferredBytes());
         } catch (ContentWriter.CutShort e) {
             throw e.problem;

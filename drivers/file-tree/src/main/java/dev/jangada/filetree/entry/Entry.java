@@ -12,7 +12,7 @@ import java.util.Optional;
  * A file, directory or link at its path.
  *
  * @param allocatedBytes its disk space on the host; 0 if it is not from a listing
- * @param earlier the blobs of the stored version, if this one must be read and that one is longer than a small piece
+ * @param earlier the blobs of the stored version, if this one must be read and that one can have several
  */
 public record Entry(TreePath path, Node node, State state, long allocatedBytes, List<Id> earlier) {
 
@@ -60,7 +60,7 @@ public record Entry(TreePath path, Node node, State state, long allocatedBytes, 
                 node,
                 isSameFile ? State.MODIFIED : State.REPLACED,
                 allocatedBytes,
-                stored.node.size() > Pieces.SMALL_BYTES ? stored.node.content() : List.of());
+                stored.node.size() > Pieces.SMALL_FILE_BYTES ? stored.node.content() : List.of());
     }
 
     /** Returns the complete entry. */

@@ -1,5 +1,6 @@
 package dev.jangada.filetree.entry;
 
+import dev.jangada.repository.chunk.Chunker;
 import dev.jangada.repository.format.Id;
 import java.util.Arrays;
 import java.util.List;
@@ -14,6 +15,9 @@ public final class Pieces {
 
     /** The length of the pieces of a database, and of those that have changed, unless there would be too many. */
     public static final int SMALL_BYTES = 64 << 10;
+
+    /** A file of up to this size is always one blob, so that one process can hash thousands of them. */
+    public static final int SMALL_FILE_BYTES = Chunker.MIN;
 
     /** Larger files are cut into pieces, smaller ones by their content. */
     public static final long LARGE_FILE_BYTES = 64 << 20;

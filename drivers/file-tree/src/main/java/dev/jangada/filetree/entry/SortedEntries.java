@@ -5,12 +5,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.PriorityQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Sorts entries by path in bounded memory: sorted runs on disk are merged while they are read. */
 public final class SortedEntries implements Entries, AutoCloseable {
 
     private static final int MAX_RUN_ENTRIES = 1 << 15;
+
+    private static final int MAX_RUN_BLOBS = 1 << 17;
 
     private final EntrySpool runs;
     private final PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing(head -> head.entry.path()));
@@ -28,9 +31,12 @@ public final class SortedEntries implements Entries, AutoCloseable {
         try {
             var run = new ArrayList<Entry>();
             var spilled = new ArrayList<Entries>();
+            var blobs = new AtomicLong();
             unsorted.forEach(entry -> {
                 run.add(entry);
-                if (run.size() == runEntries) {
+                blobs.addAndGet(entry.node().content().size() + entry.earlier().size());
+                if (run.size() == runEntries || blobs.get() > MAX_RUN_BLOBS) {
+                    blobs.set(0);
                     long start = runs.end();
                     run.sort(Comparator.comparing(Entry::path));
                     run.forEach(runs::add);

@@ -15,6 +15,7 @@ import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.filetree.remote.User;
 import dev.jangada.filetree.tar.PosixAcl;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
 import dev.jangada.repository.read.BlobSequence;
@@ -117,8 +118,7 @@ final class DirectoryRestore implements AutoCloseable {
         neededBytes += patched.neededBytes();
         if (neededBytes > availableBytes()) {
             // Written whole, a file gives back the space that it has now.
-            neededBytes -= patched.neededBytes();
-            patched.giveUp((file, found) -> planWhole(file, Optional.of(found), true));
+            giveUpPatches();
         }
         boolean findsAllHoles = neededBytes > availableBytes();
         if (findsAllHoles) {
@@ -154,12 +154,11 @@ final class DirectoryRestore implements AutoCloseable {
 
     RestoredTree run() {
         boolean findsAllHoles = planWithinSpace();
-        progress.expect(contentBytes + patched.bytes());
+        applyPatches();
+        progress.expect(contentBytes);
         RemoteDirectory.Extraction extraction = changes.apply(
                 new ArchiveWriter(data, progress, findsAllHoles, patched::has),
                 neededBytes > availableBytes() - replacedBytes);
-        patched.apply(progress);
-        tally.spared(patched.sparedBytes());
         remote.flush();
         progress.complete();
         join(wanted.open(), (entry, found) -> verify(entry, found, extraction), found -> {
@@ -177,6 +176,26 @@ final class DirectoryRestore implements AutoCloseable {
         }
         lostOwners.requireAccess(remote);
         return tally.result();
+    }
+
+    /** Some files can be replaced but not changed, such as a program that runs, or a file in an object store. */
+    private void applyPatches() {
+        progress.expect(patched.bytes());
+        try {
+            patched.apply(progress);
+            tally.spared(patched.sparedBytes());
+        } catch (Problem problem) {
+            if (problem.message() != TreeMessage.WRITE_FAILED && problem.message() != TreeMessage.DISK_FULL) {
+                throw problem;
+            }
+            progress.complete();
+            giveUpPatches();
+        }
+    }
+
+    private void giveUpPatches() {
+        neededBytes -= patched.neededBytes();
+        patched.giveUp((file, found) -> planWhole(file, Optional.of(found), true));
     }
 
     private void join(Entries entries, BiConsumer<Entry, Optional<Entry>> each, Consumer<Entry> onlyOnHost) {

@@ -56,7 +56,7 @@ public final class BlobWriter {
         throwIfFailed();
         Id id = Id.of(plain);
         Blob blob = new Blob(type, id);
-        if (reserve(blob)) {
+        if (reserve(blob, plain.length)) {
             saveReserved(blob, plain);
         }
         return id;
@@ -69,7 +69,17 @@ public final class BlobWriter {
      *     without a flush
      */
     public boolean reserve(Blob blob) {
-        return claims.reserve(blob);
+        return reserve(blob, 0);
+    }
+
+    /** The same for a blob whose uncompressed length is known. */
+    boolean reserve(Blob blob, int length) {
+        return claims.reserve(blob, length);
+    }
+
+    /** The uncompressed length of a saved or reserved blob; 0 if it is not known. */
+    int length(Blob blob) {
+        return claims.length(blob);
     }
 
     /** Compresses, encrypts and saves a reserved blob. */

@@ -5,10 +5,9 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.PackedBlob;
 import dev.jangada.repository.index.MasterIndex;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Tracks which blobs need not be written: those in an intact pack of the index, and those that this writer has reserved but that are not
@@ -17,7 +16,10 @@ import java.util.Set;
 final class PendingBlobs {
 
     private final MasterIndex index;
-    private final Set<Blob> reserved = new HashSet<>();
+
+    /** With their uncompressed lengths, or 0. */
+    private final Map<Blob, Integer> reserved = new HashMap<>();
+
     private final List<Id> indexFiles = new ArrayList<>();
 
     PendingBlobs(MasterIndex index) {
@@ -25,13 +27,18 @@ final class PendingBlobs {
     }
 
     /** Reserves a blob; false if it need not be written. */
-    synchronized boolean reserve(Blob blob) {
-        return !index.isReusable(blob) && reserved.add(blob);
+    synchronized boolean reserve(Blob blob, int length) {
+        return !index.isReusable(blob) && reserved.putIfAbsent(blob, length) == null;
     }
 
     /** Whether a blob is indexed or reserved. */
     synchronized boolean contains(Blob blob) {
-        return index.isReusable(blob) || reserved.contains(blob);
+        return index.isReusable(blob) || reserved.containsKey(blob);
+    }
+
+    /** The uncompressed length of a blob; 0 if it is not known. */
+    synchronized int length(Blob blob) {
+        return index.uncompressedLength(blob).orElse(reserved.getOrDefault(blob, 0));
     }
 
     /** Records that a saved index file contains these packs. */

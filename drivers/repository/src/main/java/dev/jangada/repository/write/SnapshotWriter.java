@@ -165,7 +165,7 @@ public final class SnapshotWriter implements AutoCloseable {
     /** Saves a chunk whose ID is known in the background, unless the repository contains it. */
     public void save(Blob blob, byte[] plain) {
         blobs.throwIfFailed();
-        if (blobs.reserve(blob)) {
+        if (blobs.reserve(blob, plain.length)) {
             pipeline.submit(blob, plain);
         }
     }
@@ -212,9 +212,18 @@ public final class SnapshotWriter implements AutoCloseable {
         return blobs.has(blob);
     }
 
-    /** The length of a chunk that is in the index; 0 for any other, also for one that this writer has not yet indexed. */
+    /** The length of a chunk that the repository or this writer has; 0 for any other. */
     public int length(Id chunk) {
-        return reader.plainLength(Blob.data(chunk));
+        return blobs.length(Blob.data(chunk));
+    }
+
+    /** Loads a chunk of an earlier snapshot; empty if it cannot be read. */
+    public Optional<byte[]> earlierChunk(Id chunk) {
+        try {
+            return Optional.of(reader.load(Blob.data(chunk)));
+        } catch (Problem unreadable) {
+            return Optional.empty();
+        }
     }
 
     /** Loads a directory of the parent snapshot; empty if it cannot be read. */

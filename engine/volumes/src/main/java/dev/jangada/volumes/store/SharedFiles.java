@@ -104,6 +104,13 @@ final class SharedFiles {
         isOtherDatabase |= older.name().equals("pg_control") && systemIdentifier(older) != systemIdentifier(newer);
         sameNames++;
         bytesInSameNames += Math.min(older.size(), newer.size());
+        if (newer.content().size() != older.content().size()
+                && newer.size() == older.size()
+                && newer.attributes().modified().equals(older.attributes().modified())) {
+            // A file that comes back after a backup without it can be cut elsewhere, and then shares no chunk.
+            sameBytes += older.size();
+            return;
+        }
         // Each chunk counts once, because most chunks of a block volume can be zeros.
         var chunks = new HashSet<>(older.content());
         long all = length(chunks);
