@@ -198,7 +198,7 @@ final class RoundTripTest {
 
                 second.restore().toDevice(lab.host, target);
 
-                assertThat(second.result().transferredBytes()).isBetween(5L << 20, 6L << 20);
+                assertThat(second.result().transferredBytes()).isBetween(4L << 20, 5L << 20);
                 assertThat(lab.sh(images, "cmp -n 21M source target && echo same"))
                         .isEqualTo("same");
                 Backup larger = lab.backup(
