@@ -28,7 +28,7 @@ final class VolumeOverSsh implements AutoCloseable {
         this.data = Files.createDirectory(work.resolve("data"));
         this.repository = work.resolve("repository");
         this.peerRepository = work.resolve("peer");
-        this.server = SshServer.start();
+        this.server = SshServer.start("Subsystem sftp internal-sftp");
         Path key = Files.createDirectory(work.resolve(".ssh")).resolve("id_ed25519");
         SshServer.newKey(key, "ed25519", "");
         server.authorize(Path.of(key + ".pub"));
