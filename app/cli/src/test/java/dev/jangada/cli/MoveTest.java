@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -31,6 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,7 @@ final class MoveTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Random random = new Random(Long.getLong("jangada.seed", 1));
+    private final List<Shop> installed = new ArrayList<>();
     private Path folder;
     private VolumeLab source;
     private VolumeLab target;
@@ -91,6 +94,17 @@ final class MoveTest {
             user.must("jangada setup --cluster %s --no-schedule --yes --kubeconfig %s -r %s"
                     .formatted(name, lab.cluster().kubeconfig(), folder.resolve(name)));
         }
+    }
+
+    /** Their databases and CronJobs would keep the machine busy. */
+    @AfterEach
+    void stopApplications() {
+        for (Shop shop : installed) {
+            Stream.of(source, target)
+                    .forEach(lab -> lab.kubectl(
+                            "delete", "cronjobs,deployments,statefulsets", "--all", "--namespace=" + shop.namespace()));
+        }
+        installed.clear();
     }
 
     @AfterAll
@@ -315,6 +329,7 @@ final class MoveTest {
         assertThat(user.must("jangada backup create --cluster old")).doesNotContain("lacks its earlier files");
         assertThat(volumesOf("local")).isEqualTo(volumes);
         assertThat(shop.database().orders()).isGreaterThanOrEqualTo(100);
+        shop.install("replicas=2");
     }
 
     @Test
@@ -441,6 +456,7 @@ final class MoveTest {
     void aCopyIsRefreshedWithItsData() throws Exception {
         Shop original = install("origin", 2);
         var copy = new Shop(source, "staging", folder);
+        installed.add(copy);
         String restore =
                 "jangada restore --from backup:latest -n origin --volumes provision --map namespace:origin=staging,host:origin.example.org=staging.example.org --cluster old --yes --wait-for-pods 5m";
         user.must("jangada backup create --cluster old");
@@ -462,10 +478,12 @@ final class MoveTest {
         user.must(refreshed.replaceFirst("(?s).*(jangada restore undo [^\n]+).*", "$1")
                 + " --yes --confirm 1 --wait-for-pods 5m");
         assertThat(copy.uploads(CHECKSUM)).isEqualTo(before);
+        copy.install("replicas=2");
     }
 
     private Shop install(String namespace, int megabytes) throws IOException {
         var shop = new Shop(source, namespace, folder);
+        installed.add(shop);
         shop.install("config=first");
         shop.upload(megabytes);
         shop.database().query("CREATE TABLE confirmed (id serial)");

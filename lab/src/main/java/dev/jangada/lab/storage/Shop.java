@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * An application that the real Helm installs: {@link Postgres}, and a Deployment {@code web} with the PVC {@code uploads}, a Service, an
- * Ingress and a ClusterRole.
+ * Ingress and a ClusterRole. As in common charts, there are also an {@code emptyDir}, an autoscaler, a disruption budget, and a CronJob
+ * that mounts the uploads every minute.
  *
  * @param folder gets the chart and Helm's own files
  */
@@ -32,8 +33,32 @@ public record Shop(VolumeLab lab, String namespace, Path folder) {
                 metadata: {labels: {app: web}}
                 spec:
                   terminationGracePeriodSeconds: 2
-                  containers: [{name: main, image: "%s", volumeMounts: [{name: data, mountPath: /data}]}]
-                  volumes: [{name: data, persistentVolumeClaim: {claimName: uploads}}]
+                  containers: [{name: main, image: "%s", volumeMounts: [{name: data, mountPath: /data}, {name: cache, mountPath: /cache}]}]
+                  volumes: [{name: data, persistentVolumeClaim: {claimName: uploads}}, {name: cache, emptyDir: {}}]
+            ---
+            apiVersion: autoscaling/v2
+            kind: HorizontalPodAutoscaler
+            metadata: {name: web}
+            spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 3}
+            ---
+            apiVersion: policy/v1
+            kind: PodDisruptionBudget
+            metadata: {name: web}
+            spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}
+            ---
+            apiVersion: batch/v1
+            kind: CronJob
+            metadata: {name: report}
+            spec:
+              schedule: "* * * * *"
+              jobTemplate:
+                spec:
+                  template:
+                    spec:
+                      restartPolicy: Never
+                      terminationGracePeriodSeconds: 2
+                      containers: [{name: main, image: "%<s", command: [sleep, "3"], volumeMounts: [{name: data, mountPath: /data}]}]
+                      volumes: [{name: data, persistentVolumeClaim: {claimName: uploads}}]
             ---
             apiVersion: v1
             kind: Service
