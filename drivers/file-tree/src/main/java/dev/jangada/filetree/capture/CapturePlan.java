@@ -3,6 +3,7 @@ package dev.jangada.filetree.capture;
 import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.entry.Entries;
 import dev.jangada.filetree.entry.Entry;
+import dev.jangada.filetree.entry.Pieces;
 import dev.jangada.filetree.entry.SortedEntries;
 import dev.jangada.filetree.remote.Listing;
 import dev.jangada.repository.format.Id;
@@ -23,6 +24,7 @@ final class CapturePlan {
     private long pendingEntries;
     private long pendingBytes;
     private boolean hasCoarseTimes;
+    private boolean hasFilesToCut;
     private PathSample changedFiles = PathSample.NONE;
     private PathSample changedDirectories = PathSample.NONE;
 
@@ -62,6 +64,7 @@ final class CapturePlan {
         }
         pendingEntries++;
         pendingBytes += entry.node().size();
+        hasFilesToCut |= entry.node().size() > Pieces.SMALL_FILE_BYTES;
         hasCoarseTimes |= changed.equals(Instant.ofEpochSecond(changed.getEpochSecond()));
         return stored.map(entry::after).orElse(entry);
     }
@@ -83,6 +86,11 @@ final class CapturePlan {
 
     long pendingBytes() {
         return pendingBytes;
+    }
+
+    /** Whether a pending file can have several blobs. */
+    boolean hasFilesToCut() {
+        return hasFilesToCut;
     }
 
     /** Whether a pending entry seems to be on a file system that stores times in whole seconds. */

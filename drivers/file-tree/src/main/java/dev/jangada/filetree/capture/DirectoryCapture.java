@@ -93,8 +93,10 @@ final class DirectoryCapture implements AutoCloseable {
         if (!plan.hasPending() && plan.changed().isEmpty()) {
             return result(name, planned, listing, PathSample.NONE);
         }
-        content.expect(planned);
         for (int pass = 1; ; pass++) {
+            if (plan.hasFilesToCut()) {
+                content.expect(planned);
+            }
             awaitClockTick(plan);
             rewrites.noteMapped(planned);
             EntrySpool fetched = fetch(planned);
