@@ -107,7 +107,7 @@ public final class Bench {
             case "storage" ->
                 StorageBench.run(or(sizes, 1_000).getFirst(), sizes.size() > 1 ? sizes.get(1) : 3, jangada, scratch);
             case "images" -> ImagesBench.run(or(sizes, 100).getFirst(), jangada, scratch);
-            case "volume-changes" -> VolumeChangesBench.run(or(sizes, 8_000).getFirst(), jangada, scratch);
+            case "volume-changes" -> VolumeChangesBench.run(or(sizes, 2_000).getFirst(), jangada, scratch);
             case "volume-restore" -> VolumeRestoreBench.run(jangada, scratch);
             case "outage" -> OutageBench.run(or(sizes, 100).getFirst(), root, application, scratch);
             case "move" -> MoveBench.run(or(sizes, 500, 5_000), jangada, scratch);

@@ -37,7 +37,7 @@ final class VolumeBench {
     record Case(Shape shape, int size) {}
 
     /** The cases of the manual. */
-    static final List<Case> ALL = List.of(new Case(Shape.LARGE, 4_000), new Case(Shape.SMALL, 235_000));
+    static final List<Case> ALL = List.of(new Case(Shape.SMALL, 235_000));
 
     private final VolumeOverSsh lab;
     private final Path data;
