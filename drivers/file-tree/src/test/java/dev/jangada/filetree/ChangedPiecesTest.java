@@ -147,22 +147,25 @@ final class ChangedPiecesTest {
         lab.assertRestoresAs(second, volume);
     }
 
-    @Test
-    void aLargeFileThatIsReplacedKeepsLargePieces() {
-        String volume = lab.newDirectory("head -c 8M /dev/urandom >dump; truncate -s 68M dump");
-        Backup first = lab.backup(volume);
-        lab.sh(volume, "head -c 8M /dev/urandom >new; truncate -s 72M new; mv new dump");
-
-        assertThat(next(volume, first).tree().get("dump").content()).hasSize(18);
-    }
-
-    @Test
-    void aDumpThatIsWrittenAnewKeepsLargePieces() {
+    @ParameterizedTest
+    @CsvSource({
+        "head -c 8M /dev/urandom >new; truncate -s 72M new; mv new dump, 18",
+        "dd if=/dev/urandom of=dump bs=1M seek=1 count=15 conv=notrunc status=none, 17"
+    })
+    void aDumpThatIsReplacedOrOverwrittenKeepsLargePieces(String change, int pieces) {
         String volume = lab.newDirectory("head -c 16M /dev/urandom >dump; truncate -s 68M dump");
         Backup first = lab.backup(volume);
-        lab.sh(volume, "dd if=/dev/urandom of=dump bs=1M seek=1 count=15 conv=notrunc status=none");
+        lab.sh(volume, change);
 
-        assertThat(next(volume, first).tree().get("dump").content()).hasSize(17);
+        assertThat(next(volume, first).tree().get("dump").content()).hasSize(pieces);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"524288, 1", "524289, 9"})
+    void aSmallTableIsOneBlob(int bytes, int blobs) {
+        String volume = lab.newDirectory("echo 15 >PG_VERSION; head -c " + bytes + " /dev/urandom >table");
+
+        assertThat(lab.backup(volume).tree().get("table").content()).hasSize(blobs);
     }
 
     @Test

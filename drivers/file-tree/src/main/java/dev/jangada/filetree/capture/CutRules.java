@@ -18,7 +18,7 @@ final class CutRules {
 
     private static final int MAX_PIECES_IN_A_FILE = 1 << 18;
 
-    /** A file that has this many times the pieces that it would get today is cut anew. */
+    /** A file that has this many times the pieces that it would get today gets new cuts. */
     private static final int TOO_FRAGMENTED = 4;
 
     /** The files and directories of databases that overwrite pages in place. */

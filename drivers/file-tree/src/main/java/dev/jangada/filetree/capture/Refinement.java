@@ -7,7 +7,7 @@ import dev.jangada.repository.write.SnapshotWriter;
 import java.util.Arrays;
 import java.util.List;
 
-/** Decides which changed pieces of one file are stored as small ones. That pays for scattered changes, but not for a dump that is written anew. */
+/** Decides which changed pieces of one file are stored as small ones. That pays for scattered changes, but not for a dump that is overwritten completely. */
 final class Refinement {
 
     final CutRules.Layout layout;

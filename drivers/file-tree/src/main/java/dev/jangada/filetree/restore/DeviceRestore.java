@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /** Writes the pieces of an image that a block device lacks. */
 record DeviceRestore(Entry image, FileData data, RemoteFile device, ByteProgress progress) {
 
-    private static final int SAMPLES = 16;
+    private static final int MAX_SAMPLED_PIECES = 16;
 
     RestoredTree run() {
         Cuts cuts = data.cuts(image);
@@ -46,7 +46,7 @@ record DeviceRestore(Entry image, FileData data, RemoteFile device, ByteProgress
                 .filter(piece -> Pieces.zeroLength(id(piece)) == 0)
                 .toArray();
         var sample = new BitSet();
-        for (int i = 0; i < withData.length; i += Math.ceilDiv(withData.length, SAMPLES)) {
+        for (int i = 0; i < withData.length; i += Math.ceilDiv(withData.length, MAX_SAMPLED_PIECES)) {
             sample.set(withData[i]);
         }
         var same = new BitSet();

@@ -60,7 +60,7 @@ final class CutRulesTest {
     }
 
     @Test
-    void aFileThatHasOutgrownItsPiecesIsCutAnew() {
+    void aFileThatHasOutgrownItsPiecesGetsNewCuts() {
         var rules = new CutRules();
         int[] small = lengths(rules.layout(GIB, new int[0], true, false).cuts());
 
