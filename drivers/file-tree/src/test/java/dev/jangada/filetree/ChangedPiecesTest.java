@@ -132,6 +132,22 @@ final class ChangedPiecesTest {
     }
 
     @Test
+    void theChangedPiecesOfALongFileAreReadWhileTheRestIsHashed() {
+        String volume =
+                lab.newDirectory("echo 15 >PG_VERSION; head -c 20M /dev/urandom >table; truncate -s 250M table");
+        Backup first = lab.backup(volume);
+        // The pages at both sides of the first 96 MiB, and the last one.
+        lab.sh(volume, changing("table", 0, 12_287, 12_288, 31_999));
+        var host = new FakeEventfulHost(lab.host);
+
+        Backup second = lab.backup(host.at(volume), first.asPrevious());
+
+        assertThat(host.actions).containsOnlyOnce("hashes").containsSubsequence("hashes", "ranges", "ranges", "ranges");
+        assertThat(second.result().transferredBytes()).isLessThan(4 * PIECE + 2 * OVERHEAD);
+        lab.assertRestoresAs(second, volume);
+    }
+
+    @Test
     void onTheHostItselfAFileIsReadInsteadOfHashed() {
         String volume = lab.newDirectory("echo 15 >PG_VERSION; head -c 8M /dev/urandom >table; truncate -s 68M table");
         Backup first = lab.backup(volume);

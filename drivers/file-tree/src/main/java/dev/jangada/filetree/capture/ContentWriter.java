@@ -27,14 +27,20 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Cuts the content of files into blobs and saves them. */
 final class ContentWriter {
 
     private static final byte[] SQLITE_HEADER = (DatabaseKind.SQLITE_HEADER + "\0").getBytes(StandardCharsets.US_ASCII);
+
+    /** The host hashes on while the unknown pieces of this much are read. */
+    private static final int HASHED_BYTES_PER_READ = 96 << 20;
 
     /** The saved blobs that begin like an SQLite database. */
     private final Set<Id> sqliteHeaders = new HashSet<>();
@@ -69,18 +75,18 @@ final class ContentWriter {
         }
         Refinement refinement = plan(size, entry.earlier(), isDatabase, entry.state() == Entry.State.MODIFIED);
         Cuts cuts = refinement.layout.cuts();
-        var ids = new ArrayList<Id>();
+        PieceQueue queue = queue(refinement);
         for (int piece = 0; piece < cuts.count(); piece++) {
             int length = cuts.length(piece);
             Optional<Id> zeros = Pieces.zeros(length);
             if (zeros.isPresent() && cuts.start(piece) >= header.length && tar.skipHole(length)) {
-                ids.add(stored(zeros.get()));
+                queue.addStored(stored(zeros.get()));
             } else {
-                save(read(in, length), piece, refinement, ids);
+                queue.add(read(in, length));
             }
             progress.advance(length);
         }
-        return ids;
+        return queue.finish();
     }
 
     /** Decides where a large file is cut. */
@@ -124,37 +130,51 @@ final class ContentWriter {
      * @param comparesHashes whether the host hashes all pieces first, so that only unknown ones are transferred
      * @throws CutShort if the host has sent less than the size of the file
      */
-    List<Id> pieces(RemoteFile file, Refinement refinement, boolean comparesHashes) throws CutShort {
+    List<Id> pieces(RemoteFile file, Refinement refinement, boolean comparesHashes) {
         Cuts cuts = refinement.layout.cuts();
         var known = new Id[cuts.count()];
-        BitSet unknown = cuts.all();
+        PieceQueue queue = queue(refinement);
         if (comparesHashes) {
             file.hash(cuts, cuts.all(), (id, piece) -> {
                 // If the file has shrunk, a hash is of fewer bytes than expected.
                 if (length(id) == cuts.length(piece) && has(stored(id))) {
                     known[piece] = id;
-                    unknown.clear(piece);
-                    progress.advance(cuts.length(piece));
+                }
+                if (cuts.start(piece) - cuts.start(queue.size()) >= HASHED_BYTES_PER_READ) {
+                    fetch(file, cuts, known, piece, queue);
                 }
             });
         }
-        var ids = new ArrayList<Id>();
-        try (RemoteCommand command = file.read(cuts, unknown)) {
-            try {
-                for (int piece = 0; piece < cuts.count(); piece++) {
-                    if (unknown.get(piece)) {
-                        save(read(command.output(), cuts.length(piece)), piece, refinement, ids);
-                        progress.advance(cuts.length(piece));
-                    } else {
-                        ids.add(known[piece]);
-                    }
+        fetch(file, cuts, known, cuts.count(), queue);
+        return queue.finish();
+    }
+
+    /** Adds the next pieces up to one number, and reads those that are not known. */
+    private void fetch(RemoteFile file, Cuts cuts, @Nullable Id[] known, int end, PieceQueue queue) {
+        var unknown = new BitSet();
+        IntStream.range(queue.size(), end).filter(piece -> known[piece] == null).forEach(unknown::set);
+        try (RemoteCommand command = unknown.isEmpty() ? null : file.read(cuts, unknown)) {
+            for (int piece = queue.size(); piece < end; piece++) {
+                Id id = known[piece];
+                if (id == null) {
+                    queue.add(read(Objects.requireNonNull(command), cuts.length(piece)));
+                } else {
+                    queue.addStored(id);
                 }
-            } catch (IOException e) {
-                throw new CutShort(command.readFailure());
+                progress.advance(cuts.length(piece));
             }
-            command.finish();
+            if (command != null) {
+                command.finish();
+            }
         }
-        return ids;
+    }
+
+    private static byte[] read(RemoteCommand command, int length) {
+        try {
+            return read(command.output(), length);
+        } catch (IOException e) {
+            throw new CutShort(command.readFailure());
+        }
     }
 
     private static byte[] read(InputStream in, int length) throws IOException {
@@ -165,17 +185,17 @@ final class ContentWriter {
         return piece;
     }
 
-    /** Saves a piece as one blob or as small ones, and appends their IDs. */
-    private void save(byte[] piece, int number, Refinement refinement, List<Id> ids) {
-        Id id = Pieces.zeros(piece.length)
-                .filter(_ -> Pieces.isZero(piece, 0, piece.length))
-                .map(this::stored)
-                .orElseGet(() -> Id.of(piece));
+    private PieceQueue queue(Refinement refinement) {
+        return new PieceQueue((piece, id, number) -> save(piece, stored(id), number, refinement));
+    }
+
+    /** Saves a piece as one blob or as small ones. */
+    private List<Id> save(byte[] piece, Id id, int number, Refinement refinement) {
         if (has(id) || !refinement.pays(number, piece)) {
             writer.save(Blob.data(id), piece);
-            ids.add(noted(id, piece));
-            return;
+            return List.of(noted(id, piece));
         }
+        var ids = new ArrayList<Id>();
         int small = refinement.layout.smallBytes();
         long start = refinement.layout.cuts().start(number);
         for (int from = 0; from < piece.length; ) {
@@ -183,6 +203,7 @@ final class ContentWriter {
             ids.add(save(Arrays.copyOfRange(piece, from, to)));
             from = to;
         }
+        return ids;
     }
 
     private Id save(byte[] data) {
@@ -217,7 +238,7 @@ final class ContentWriter {
     }
 
     /** A file has shrunk, vanished or become unreadable. */
-    static final class CutShort extends Exception {
+    static final class CutShort extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 

@@ -97,19 +97,26 @@ decode_name() {
 
 # Each line has a name in its form for printf, an offset, and BYTES/LENGTH for each run of pieces from there. An empty line follows its
 # hashes. The pieces become files in /sys, which is memory here, because a process for each would take ten times as long as the hash.
-hashes='while read -r name offset runs; do
-  name=$(printf "%b." "$name") number=1000
-  for run in $runs; do
+# Two lines are hashed at a time.
+hashes='batch() {
+  name=$(printf "%b." "$2") offset=$3 number=1000
+  for run in $4; do
     dd if="${name%.}" bs=1M skip="$offset" count="${run%/*}" iflag=skip_bytes,count_bytes,fullblock,nonblock status=none |
-      split -b "${run#*/}" - "/sys/$number"
+      split -b "${run#*/}" - "/sys/$1$number"
     offset=$((offset + ${run%/*})) number=$((number + 1))
   done
-  $0 /sys/*
-  rm -f /sys/*
+  $0 /sys/"$1"*
+  rm -f /sys/"$1"*
   echo
+}
+while read -r name offset runs; do
+  batch a "$name" "$offset" "$runs" &
+  if read -r name offset runs; then batch b "$name" "$offset" "$runs"; fi >/sys/second
+  wait
+  cat /sys/second
 done'
 prepare_hashes() {
-  mount -n -t tmpfs -o size=48m,mode=1777,nodev,noexec jangada "${root%/}/sys" || exit 94
+  mount -n -t tmpfs -o size=80m,mode=1777,nodev,noexec jangada "${root%/}/sys" || exit 94
   umask 077
   # Many builds of sha256sum ignore the SHA instructions of the processor, and take five times as long.
   hasher='openssl dgst -sha256 -r'
@@ -154,7 +161,7 @@ in_large_blocks() {
 
 case $action in
   inspect)
-    require awk chmod chown chroot date dd find grep head mktemp mount realpath sed sha256sum sleep split stat sync tar timeout xargs
+    require awk cat chmod chown chroot date dd find grep head mktemp mount realpath sed sha256sum sleep split stat sync tar timeout xargs
     tar --sort=name --version 2>/dev/null | grep -q 'GNU tar' || fail 91 tar
     find . --version 2>/dev/null | grep -q GNU || fail 91 find
     [ -d "$path" ] || fail 92
