@@ -11,6 +11,7 @@ import dev.jangada.operations.source.SourceName;
 import dev.jangada.server.ServedSource;
 import dev.jangada.server.SourceServer;
 import dev.jangada.tls.Pem;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -21,9 +22,14 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The training run for the ahead-of-time cache: runs the common commands in one process, on the sample dumps and on a {@link
@@ -32,6 +38,8 @@ import java.util.Map;
 public final class AotTraining {
 
     private static final String SAMPLE = "sample";
+    private static final Pattern VOLUME_CLASS = Pattern.compile(
+            "(dev.jangada.(?:filetree|volumes.(?:backup|mount|mover|restore|store|worker))[.][\\w.$]+)[.]class");
 
     private AotTraining() {}
 
@@ -39,7 +47,7 @@ public final class AotTraining {
      * Runs the commands in a scratch folder, the first argument, which has the server's key ({@code server.p12}) and certificate ({@code
      * server.crt}); fails if a command does.
      */
-    public static void main(String[] arguments) throws IOException, GeneralSecurityException {
+    public static void main(String[] arguments) throws IOException, GeneralSecurityException, ClassNotFoundException {
         Path scratch = Path.of(arguments[0]);
         // Every command begins with this, and would otherwise open the runtime image and a jar for it.
         var _ = Terminal.system();
@@ -108,6 +116,24 @@ public final class AotTraining {
             readFleet(terminal, scratch);
             connect(terminal, scratch);
             serve(terminal, scratch);
+            // It has no volumes either.
+            Main.run(terminal, "backup", "create", "--volumes", "--config", settings, "--kubeconfig", kubeconfig);
+            run(terminal, "volumes", "list", "--config", settings);
+        }
+        loadVolumeClasses();
+    }
+
+    /** Copying volume data needs root on a node, which a build does not have. */
+    private static void loadVolumeClasses() throws IOException, ClassNotFoundException {
+        for (String path : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            try (var jar = new JarFile(path)) {
+                for (JarEntry entry : Collections.list(jar.entries())) {
+                    Matcher name = VOLUME_CLASS.matcher(entry.getName().replace('/', '.'));
+                    if (name.matches()) {
+                        var _ = Class.forName(name.group(1), false, AotTraining.class.getClassLoader());
+                    }
+                }
+            }
         }
     }
 
