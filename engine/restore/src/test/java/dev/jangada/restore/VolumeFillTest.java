@@ -47,7 +47,7 @@ final class VolumeFillTest extends VolumeDataTarget {
 
     @Test
     void replicasGetTheirDataOnTheirOwnNodesBeforeTheyStart() {
-        ObjectNode set = parallelSet("shop", 2, "data", "wal");
+        ObjectNode set = statefulSet("shop", 2, "data", "wal");
         set.withObject("/spec/template/spec").set("affinity", Made.yaml("""
                 nodeAffinity:
                   requiredDuringSchedulingIgnoredDuringExecution:
@@ -58,7 +58,7 @@ final class VolumeFillTest extends VolumeDataTarget {
         FakeSource source = backup("shop", "disk", "data-db-0", "wal-db-0", "data-db-1", "wal-db-1")
                 .add(set);
         files.whileWriting = () -> {
-            until(() -> pods("shop").size() == 2, "the StatefulSet has its Pods");
+            until(() -> !pods("shop").isEmpty(), "the StatefulSet has its first Pod");
             assertNoPodOnIncompleteData("shop");
         };
 
@@ -101,7 +101,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     @Test
     void aStatefulSetWaitsForAPvcThatCannotBeRestored() {
         var source = new FakeSource().add(Made.namespace("empty")).add(claim("empty", "data-db-1", "disk"));
-        source.add(parallelSet("empty", 2, "data"));
+        source.add(statefulSet("empty", 2, "data"));
 
         Plan plan = planObjects(source, in("empty"));
 
@@ -199,7 +199,7 @@ final class VolumeFillTest extends VolumeDataTarget {
     @Test
     @Tag("nightly")
     void aQuotaNeedsNoRoomForTemporaryPvcs() {
-        FakeSource source = backup("quota", "disk", "data-db-0", "data-db-1").add(parallelSet("quota", 2, "data"));
+        FakeSource source = backup("quota", "disk", "data-db-0", "data-db-1").add(statefulSet("quota", 2, "data"));
         post(Made.namespace("quota"));
         ObjectNode quota = Made.yaml(
                 "{apiVersion: v1, kind: ResourceQuota, metadata: {namespace: quota, name: q}, spec: {hard: {persistentvolumeclaims: 2}}}");
