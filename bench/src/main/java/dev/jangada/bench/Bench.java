@@ -24,7 +24,7 @@ public final class Bench {
             "moment",
             "record",
             "volumes",
-            "volume-changes",
+            "volume-data",
             "volume-restore",
             "outage",
             "pause",
@@ -107,15 +107,19 @@ public final class Bench {
             case "storage" ->
                 StorageBench.run(or(sizes, 1_000).getFirst(), sizes.size() > 1 ? sizes.get(1) : 3, jangada, scratch);
             case "images" -> ImagesBench.run(or(sizes, 100).getFirst(), jangada, scratch);
-            case "volume-changes" -> VolumeChangesBench.run(or(sizes, 2_000).getFirst(), jangada, scratch);
+            case "volume-data" ->
+                VolumeDataBench.run(
+                        or(sizes, 8_000).getFirst(),
+                        sizes.size() > 1 ? sizes.get(1) : 235_000,
+                        root,
+                        application,
+                        scratch);
             case "volume-restore" -> VolumeRestoreBench.run(jangada, scratch);
             case "outage" -> OutageBench.run(or(sizes, 100).getFirst(), root, application, scratch);
             case "move" -> MoveBench.run(or(sizes, 500, 5_000), jangada, scratch);
             case "pause" -> PauseBench.run(or(sizes, 100, 300), scratch);
             case "volumes" -> VolumeBench.run(VolumeBench.ALL, jangada, scratch);
-            case "volumes-scale" ->
-                VolumeScaleBench.run(
-                        or(sizes, 200).getFirst(), sizes.size() > 1 ? sizes.get(1) : 2_000, root, application, scratch);
+            case "volumes-scale" -> VolumeScaleBench.run(or(sizes, 200).getFirst(), root, application, scratch);
             case "volumes-nodes" ->
                 ManyNodesBench.run(
                         or(sizes, 100).getFirst(), sizes.size() > 1 ? sizes.get(1) : 2_000, jangada, scratch);

@@ -24,8 +24,7 @@ final class BucketUser {
      * @param volumes the same; Jobs find their credentials in the file {@code storage}
      */
     BucketUser(Path jangada, Path folder, S3Gateway s3, String cluster, String volumes) throws IOException {
-        this.jangada = jangada;
-        this.folder = Files.createDirectories(folder);
+        this(jangada, folder);
         String bucket = folder.getFileName().toString();
         s3.createBucket(bucket);
         Files.setPosixFilePermissions(
@@ -33,12 +32,35 @@ final class BucketUser {
                         folder.resolve("storage"),
                         "AWS_ACCESS_KEY_ID=%s\nAWS_SECRET_ACCESS_KEY=%s\n".formatted(s3.accessKey(), s3.secretKey())),
                 PosixFilePermissions.fromString("rw-------"));
+        init(
+                cluster,
+                "url: 's3:%s/%s', caFile: '%s', credentialsFile: storage".formatted(s3.endpoint(), bucket, s3.caFile()),
+                volumes);
+    }
+
+    private BucketUser(Path jangada, Path folder) throws IOException {
+        this.jangada = jangada;
+        this.folder = Files.createDirectories(folder);
+    }
+
+    /** The same with a repository in {@link #directory}, and SSH. */
+    static BucketUser withDirectory(Path jangada, Path folder, String cluster) throws IOException {
+        var user = new BucketUser(jangada, folder);
+        user.init(cluster, "url: '" + user.directory() + "'", "transport: ssh");
+        return user;
+    }
+
+    Path directory() {
+        return folder.resolve("repository");
+    }
+
+    private void init(String cluster, String repository, String volumes) throws IOException {
         Files.writeString(folder.resolve("jangada.yaml"), """
-    cluster: {name: bench, %s}
-    repository: {url: 's3:%s/%s', caFile: '%s', credentialsFile: storage, passwordFile: '%s'}
-    volumes: {%s}
-    """.formatted(
-                        cluster, s3.endpoint(), bucket, s3.caFile(), BackupPlace.password(folder), volumes));
+            cluster: {name: bench, %s}
+            repository: {%s, passwordFile: '%s'}
+            volumes: {%s}
+            """.formatted(
+                        cluster, repository, BackupPlace.password(folder), volumes));
         var _ = run("repository", "init");
     }
 

@@ -6,7 +6,6 @@ import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.filetree.capture.PreviousCapture;
 import dev.jangada.filetree.capture.TreeCapture;
-import dev.jangada.filetree.restore.TreeRestore;
 import dev.jangada.hosts.inventory.Become;
 import dev.jangada.hosts.inventory.Host;
 import dev.jangada.hosts.inventory.HostValue;
@@ -28,14 +27,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One backup or restore of a directory over SSH on loopback, in a JVM of its own. A backup prints the seconds that it took once the repository was locked, the index loaded and the connection
+ * One backup of a directory over SSH on loopback, in a JVM of its own. It prints the seconds that it took once the repository was locked, the index loaded and the connection
  * open, the CPU seconds of the process, the files, and the transferred bytes. The passphrase is in the environment.
  */
 public final class VolumeOnce {
 
     private VolumeOnce() {}
 
-    /** Arguments: the launcher's {@code backup create} or {@code volumes restore}, the repository, the directory, the home directory with SSH keys, the port. */
+    /** Arguments: the launcher's {@code backup create}, the repository, the directory, the home directory with SSH keys, the port. */
     public static void main(String[] arguments) {
         Path home = Path.of(arguments[4]);
         var host = new Host(
@@ -58,11 +57,6 @@ public final class VolumeOnce {
                 var connector = new SshConnector(
                         user, SshPrompt.nobody(_ -> {}), Map.of(), Optional.empty(), SshConnector.USUAL_LIMIT)) {
             HostDirectory source = HostDirectory.of(connector.connect(host), arguments[3]);
-            if (arguments[1].equals("restore")) {
-                var _ = new TreeRestore(last(repository).orElseThrow().tree(), List.of(), Transfer.DEFAULT)
-                        .toDirectory(source, TreeRestore.Existing.REPLACE);
-                return;
-            }
             // A run loads the index and waits for a lock once for all its volumes.
             RepositoryLock runLock = repository.locks().lockShared();
             repository.writeWithMediumBuffers(runLock).close();

@@ -15,8 +15,8 @@ final class VolumeOverSsh implements AutoCloseable {
     private static final Map<String, String> PASSPHRASE = Map.of("RESTIC_PASSWORD", "bench");
 
     final Path data;
-    final Path repository;
-    final Path peerRepository;
+    private final Path repository;
+    private final Path peerRepository;
 
     private final Path jangada;
     private final Path work;
@@ -58,23 +58,15 @@ final class VolumeOverSsh implements AutoCloseable {
         return CpuRun.of(words, PASSPHRASE);
     }
 
-    Run backUp(String javaOptions) throws IOException {
-        return run("backup", "create", javaOptions);
-    }
-
-    Run restore() throws IOException {
-        return run("volumes", "restore", "");
-    }
-
     /** Runs the shipped launcher with {@link VolumeOnce}, because the command itself needs a cluster. */
-    private Run run(String group, String command, String javaOptions) throws IOException {
+    Run backUp(String javaOptions) throws IOException {
         flush();
         return Run.of(
                 Launcher.command(
                         jangada,
                         VolumeOnce.class,
-                        group,
-                        command,
+                        "backup",
+                        "create",
                         repository.toString(),
                         data.toString(),
                         work.toString(),
