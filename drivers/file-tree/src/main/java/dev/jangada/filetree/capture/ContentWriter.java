@@ -80,11 +80,10 @@ final class ContentWriter {
             int length = cuts.length(piece);
             Optional<Id> zeros = Pieces.zeros(length);
             if (zeros.isPresent() && cuts.start(piece) >= header.length && tar.skipHole(length)) {
-                queue.addStored(stored(zeros.get()));
+                queue.addStored(stored(zeros.get()), length);
             } else {
                 queue.add(read(in, length));
             }
-            progress.advance(length);
         }
         return queue.finish();
     }
@@ -159,9 +158,8 @@ final class ContentWriter {
                 if (id == null) {
                     queue.add(read(Objects.requireNonNull(command), cuts.length(piece)));
                 } else {
-                    queue.addStored(id);
+                    queue.addStored(id, cuts.length(piece));
                 }
-                progress.advance(cuts.length(piece));
             }
             if (command != null) {
                 command.finish();
@@ -186,7 +184,7 @@ final class ContentWriter {
     }
 
     private PieceQueue queue(Refinement refinement) {
-        return new PieceQueue((piece, id, number) -> save(piece, stored(id), number, refinement));
+        return new PieceQueue((piece, id, number) -> save(piece, stored(id), number, refinement), progress);
     }
 
     /** Saves a piece as one blob or as small ones. */

@@ -1,5 +1,6 @@
 package dev.jangada.filetree.capture;
 
+import dev.jangada.filetree.entry.ByteProgress;
 import dev.jangada.filetree.entry.Pieces;
 import dev.jangada.repository.format.Id;
 import java.util.ArrayDeque;
@@ -16,6 +17,7 @@ final class PieceQueue {
     private static final int MAX_WAITING_PIECES = 32;
 
     private final Saver saver;
+    private final ByteProgress progress;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private final List<Id> blobs = new ArrayList<>();
     private int pieces;
@@ -29,7 +31,8 @@ final class PieceQueue {
 
     private record Waiting(int bytes, Supplier<List<Id>> blobs) {}
 
-    PieceQueue(Saver saver) {
+    PieceQueue(Saver saver, ByteProgress progress) {
+        this.progress = progress;
         this.saver = saver;
     }
 
@@ -51,8 +54,8 @@ final class PieceQueue {
     }
 
     /** Adds a piece that the repository has. */
-    void addStored(Id id) {
-        add(new Waiting(0, () -> List.of(id)));
+    void addStored(Id id, int length) {
+        add(new Waiting(length, () -> List.of(id)));
     }
 
     private void add(Waiting piece) {
@@ -68,6 +71,7 @@ final class PieceQueue {
         Waiting first = waiting.remove();
         waitingBytes -= first.bytes;
         blobs.addAll(first.blobs.get());
+        progress.advance(first.bytes);
     }
 
     /** Saves the rest, and returns the blobs of the file. */
