@@ -152,7 +152,11 @@ public final class FakeProvisioner implements AutoCloseable {
         ObjectNode patch = Json.object();
         var array = patch.putObject("metadata").putArray("finalizers");
         finalizers.forEach(array::add);
-        must("PATCH", path, Json.bytes(patch), MERGE, 404);
+        Answer answer = api.send("PATCH", path, Json.bytes(patch), MERGE);
+        // The volume can be deleted after it was listed, and then gets no new finalizer.
+        if (answer.status() != 404 && !(there && answer.status() == 422)) {
+            var _ = answer.orFail("PATCH " + path);
+        }
     }
 
     private static List<String> finalizers(JsonNode object) {
