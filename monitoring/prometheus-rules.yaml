@@ -114,6 +114,16 @@ groups:
           description: >-
             Backups share data, so others may be affected too. See which one, and the next step, with "jangada status".
 
+      - alert: JangadaVolumeIntervalMissed
+        expr: time() - max by (cluster, volume) (jangada_volume_last_backup_timestamp_seconds > 0) > max by (cluster, volume) (jangada_volume_max_age_seconds)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.volume }} of {{ $labels.cluster }} has missed its backup interval'
+          description: >-
+            See why with "jangada schedule status".
+
       - alert: JangadaVolumeBackupTooOld
         expr: time() - max by (cluster) (jangada_volumes_last_run_timestamp_seconds) > max by (cluster) (jangada_volumes_max_age_seconds)
         for: 1h

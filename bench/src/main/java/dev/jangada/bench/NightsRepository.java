@@ -93,7 +93,7 @@ record NightsRepository(Path folder) {
             Backup newest = new Backups(repository).list(Optional.empty()).getFirst();
             var store = new VolumeStore(repository);
             List<VolumeRun.Stored> stored;
-            try (VolumeWriters writers = store.writers()) {
+            try (VolumeWriters writers = store.writers(_ -> Optional.empty())) {
                 stored = IntStream.range(0, volumes)
                         .mapToObj(number -> writeVolume(writers, newest, number))
                         .toList();

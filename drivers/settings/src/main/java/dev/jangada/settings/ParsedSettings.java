@@ -89,7 +89,8 @@ public final class ParsedSettings {
                     calendar.value());
         }
         checkMaxAge(here.instant(), warnings);
-        Stream.concat(Stream.of(values), values.items(Setting.COPIES).stream())
+        Stream.of(List.of(values), values.items(Setting.COPIES), values.items(Setting.APPLICATIONS))
+                .flatMap(List::stream)
                 .forEach(section -> section.all().forEach((setting, given) -> {
                     if (given.value() instanceof ResticDuration age && age.looksLikeMinutes()) {
                         warnings.add(given.line(), setting.key(), SettingsMessage.MONTHS_NOT_MINUTES, age.months());

@@ -6,6 +6,7 @@ import dev.jangada.settings.table.TimeSpans;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Optional;
 
 /**
@@ -71,6 +72,20 @@ public record ScheduleSettings(
                 .filter(age -> age.compareTo(DAILY_MAX_AGE) > 0)
                 .orElse(DAILY_MAX_AGE)
                 .plus(delay);
+    }
+
+    /** The longest time between two runs of the calendar, apart from a change to daylight saving time. */
+    public Duration longestInterval() {
+        return CalendarEvent.parse(calendar.replaceFirst(" (UTC|[A-Z]\\w+/\\S+)$", ""), ZoneOffset.UTC)
+                .flatMap(event -> event.longestInterval(Instant.EPOCH))
+                .orElse(Duration.ofDays(1));
+    }
+
+    /** When the next run of a calendar starts, after one that began at a time. A calendar that cannot be read counts as daily. */
+    public static Instant nextStart(String calendar, Instant last) {
+        return CalendarEvent.parse(calendar, ZoneId.systemDefault())
+                .flatMap(event -> event.next(last))
+                .orElse(last.plus(Duration.ofDays(1)));
     }
 
     /** Whether a run starts in a period. A calendar that cannot be read counts as daily. */

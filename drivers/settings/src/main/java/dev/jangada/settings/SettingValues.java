@@ -161,11 +161,10 @@ final class SettingValues {
     }
 
     private CopySettings copy(SettingValues item) {
-        var own = new SettingValues();
+        SettingValues own = item.originals();
         // The cache is a matter of this machine, not of the storage.
-        Optional.ofNullable(given.get(REPOSITORY_CACHE)).ifPresent(cache -> own.given.put(REPOSITORY_CACHE, cache));
-        item.given.forEach(
-                (setting, value) -> setting.original().ifPresent(original -> own.given.put(original, value)));
+        Optional.ofNullable(given.get(REPOSITORY_CACHE))
+                .ifPresent(cache -> own.given.putIfAbsent(REPOSITORY_CACHE, cache));
         return new CopySettings(
                 item.text(Setting.COPIES_NAME).orElseThrow(),
                 own.repository(),
@@ -214,7 +213,43 @@ final class SettingValues {
                                 !Boolean.TRUE.equals(value(VOLUMES_IMAGES)),
                                 list(VOLUMES_INCLUDE_IMAGES),
                                 list(VOLUMES_EXCLUDE_IMAGES)))
-                        .filter(_ -> !Boolean.FALSE.equals(value(VOLUMES_IMAGES))));
+                        .filter(_ -> !Boolean.FALSE.equals(value(VOLUMES_IMAGES))),
+                applications());
+    }
+
+    private ApplicationSettings applications() {
+        var limits = new ApplicationSettings.Limits(
+                span(Setting.LIMITS_MIN_INTERVAL),
+                span(Setting.LIMITS_MAX_INTERVAL),
+                period(Setting.LIMITS_MIN_RETENTION),
+                period(Setting.LIMITS_MAX_RETENTION));
+        return new ApplicationSettings(
+                items(Setting.APPLICATIONS).stream()
+                        .map(SettingValues::application)
+                        .toList(),
+                Optional.of(limits).filter(_ -> Boolean.TRUE.equals(value(Setting.APPLICATION_LIMITS))));
+    }
+
+    private ApplicationSettings.Rule application() {
+        return new ApplicationSettings.Rule(
+                text(Setting.APPLICATIONS_NAME).orElseThrow(),
+                list(Setting.APPLICATIONS_NAMESPACES),
+                as(Setting.APPLICATIONS_NAMESPACE_SELECTOR, LabelSelector.class).orElse(LabelSelector.ALL),
+                list(Setting.APPLICATIONS_CLAIMS),
+                as(Setting.APPLICATIONS_SELECTOR, LabelSelector.class).orElse(LabelSelector.ALL),
+                as(Setting.APPLICATIONS_EVERY, Duration.class),
+                originals().retention());
+    }
+
+    /** The values of an item, under the keys that it repeats. */
+    private SettingValues originals() {
+        var own = new SettingValues();
+        given.forEach((setting, value) -> setting.original().ifPresent(original -> own.given.put(original, value)));
+        return own;
+    }
+
+    private ResticDuration period(Setting setting) {
+        return as(setting, ResticDuration.class).orElseGet(() -> ResticDuration.parse(fallback(setting)));
     }
 
     private VolumeJobSettings volumeJobs() {

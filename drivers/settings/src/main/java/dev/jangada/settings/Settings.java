@@ -1,6 +1,7 @@
 package dev.jangada.settings;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,6 +51,11 @@ public record Settings(
         hosts = List.copyOf(hosts);
         copies = List.copyOf(copies);
         onFailure = List.copyOf(onFailure);
+    }
+
+    /** How often the timer must start a run for the intervals of applications; empty if the runs of the calendar are enough. */
+    public Optional<Duration> timerInterval() {
+        return volumes.applications().timerInterval(schedule).filter(_ -> volumes.enabled());
     }
 
     /** The copy that has a name. */

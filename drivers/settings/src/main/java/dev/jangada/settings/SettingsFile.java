@@ -20,6 +20,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -266,6 +269,33 @@ public final class SettingsFile {
         }
     }
 
+    private void applications() {
+        if (values.line(Setting.VOLUMES).isEmpty()
+                && !values.settings().schedule().copyOnly()) {
+            needs(Setting.APPLICATIONS, Setting.VOLUMES);
+        }
+        values.items(Setting.APPLICATIONS).forEach(item -> interval(item, Setting.APPLICATIONS_EVERY));
+        interval(values, Setting.LIMITS_MIN_INTERVAL);
+        values.settings().volumes().applications().limits().ifPresent(limits -> {
+            ZonedDateTime any = Instant.EPOCH.atZone(ZoneOffset.UTC);
+            if (limits.minInterval().compareTo(limits.maxInterval()) > 0
+                    || limits.minRetention()
+                            .before(any)
+                            .isBefore(limits.maxRetention().before(any))) {
+                add(Setting.APPLICATION_LIMITS, SettingsMessage.LIMITS_REVERSED);
+            }
+        });
+    }
+
+    private void interval(SettingValues section, Setting setting) {
+        SettingValue given = section.all().get(setting);
+        if (given != null
+                && given.value() instanceof Duration every
+                && every.compareTo(ApplicationSettings.MIN_INTERVAL) < 0) {
+            mistakes.add(given.line(), setting.key(), SettingsMessage.INTERVAL_TOO_SHORT);
+        }
+    }
+
     private static String place(SettingValue url) {
         return url.text().replaceFirst("/+$", "");
     }
@@ -289,6 +319,7 @@ public final class SettingsFile {
         objectLock(values, Setting.REPOSITORY_PROTECT_FOR, Setting.REPOSITORY_URL);
         values.items(Setting.COPIES).forEach(copy -> objectLock(copy, Setting.COPIES_PROTECT_FOR, Setting.COPIES_URL));
         copies();
+        applications();
         values.line(Setting.CLUSTER_INVENTORY)
                 .ifPresent(inventory -> values.line(Setting.HOSTS)
                         .ifPresent(hosts -> mistakes.add(

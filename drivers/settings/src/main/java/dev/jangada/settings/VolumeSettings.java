@@ -48,7 +48,8 @@ public record VolumeSettings(
         Cadence every,
         Duration timeout,
         Optional<VolumeJobSettings> jobs,
-        Optional<Images> images) {
+        Optional<Images> images,
+        ApplicationSettings applications) {
 
     /**
      * Which container images are stored.

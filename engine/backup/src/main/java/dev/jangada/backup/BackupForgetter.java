@@ -72,6 +72,16 @@ public final class BackupForgetter {
      * @param made the ids of the backups that were just made
      */
     public RetentionPlan plan(RetentionPolicy policy, Optional<String> cluster, Instant now, Set<Id> made) {
+        return plan(policy, cluster, now, made, Set.of());
+    }
+
+    /**
+     * The same for a caller that knows the volume backups.
+     *
+     * @param withoutData the backups of applications whose volume data has expired; all others of them are kept
+     */
+    public RetentionPlan plan(
+            RetentionPolicy policy, Optional<String> cluster, Instant now, Set<Id> made, Set<Id> withoutData) {
         Map<Id, Snapshot> snapshots = repository.snapshots().all((id, damaged) -> {});
         var rules = new KeepRules(repository, snapshots, repository.snapshots().savedAt(), cluster, now, unstored);
         List<ChangeBases> bases = ChangeLog.clusters(repository, snapshots).stream()
@@ -82,7 +92,7 @@ public final class BackupForgetter {
                 .toList();
         return rules.retention()
                 .removeOthers(
-                        rules.all(policy, rules.clusters(), bases, made),
+                        rules.all(policy, rules.clusters(), bases, made, withoutData),
                         bases.stream().flatMap(log -> log.expiry().stream()).toList());
     }
 
@@ -107,7 +117,7 @@ public final class BackupForgetter {
                     .filter(clusters::contains)
                     .map(name -> ChangeBases.of(logs.apply(name), Optional.empty()))
                     .toList();
-            list = rules.all(RetentionPolicy.NONE, clusters, bases, Set.of());
+            list = rules.all(RetentionPolicy.NONE, clusters, bases, Set.of(), Set.of());
         }
         return rules.retention().removeNamed(list, ids);
     }

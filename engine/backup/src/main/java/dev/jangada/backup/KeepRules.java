@@ -126,13 +126,25 @@ public final class KeepRules {
 
     /** The reasons that the listing tells by itself: all but those of recorded changes, and of the arrival in a copy. */
     public KeepList listed(RetentionPolicy policy) {
-        return list(policy, clusters(), List.of(), Set.of());
+        return list(policy, clusters(), List.of(), Set.of(), Set.of());
     }
 
-    /** The entries of all rules. */
-    KeepList all(RetentionPolicy policy, Collection<String> clusters, List<ChangeBases> logs, Set<Id> made) {
-        KeepList list = list(policy, clusters, logs, made);
-        return list.with(retention.byArrival(policy, list, arrivals()));
+    /**
+     * The entries of all rules.
+     *
+     * @param withoutData the backups of applications whose volume data has expired
+     */
+    KeepList all(
+            RetentionPolicy policy,
+            Collection<String> clusters,
+            List<ChangeBases> logs,
+            Set<Id> made,
+            Set<Id> withoutData) {
+        KeepList list = list(policy, clusters, logs, made, withoutData);
+        // The arrival of their volume data has been judged.
+        KeepList judged =
+                list.with(withoutData.stream().map(KeepRules::withVolumes).toList());
+        return list.with(retention.byArrival(policy, judged, arrivals()));
     }
 
     /**
@@ -141,7 +153,12 @@ public final class KeepRules {
      * @param clusters those whose pins, holds and drills are wanted
      * @param made the backups that the current run has made
      */
-    private KeepList list(RetentionPolicy policy, Collection<String> clusters, List<ChangeBases> logs, Set<Id> made) {
+    private KeepList list(
+            RetentionPolicy policy,
+            Collection<String> clusters,
+            List<ChangeBases> logs,
+            Set<Id> made,
+            Set<Id> withoutData) {
         var entries = new ArrayList<>(retention.byPolicy(policy));
         var evidence = new EvidenceIndex(auditRecords, TrustedTime.at(now));
         clusters.forEach(name -> entries.addAll(pinned(evidence, backups(name), certainly(name), now)));
@@ -150,11 +167,29 @@ public final class KeepRules {
         clusters.forEach(name -> entries.addAll(lastStarts(name)));
         entries.addAll(retention.lastGood());
         entries.addAll(displacedByOtherClusters(policy, entries));
+        followVolumes(entries, withoutData);
         logs.forEach(log -> entries.addAll(log.entries()));
         clusters.forEach(name -> entries.addAll(held(name, policy).inDoubt(backups(name))));
         clusters.forEach(name -> entries.addAll(held(name, policy).lastWritten()));
         made.forEach(id -> entries.add(new Entry(id.toString(), KeepReason.Safety.JUST_MADE, false)));
         return new KeepList(entries);
+    }
+
+    /** The rules of its volumes decide about the backup of an application, in place of the policy. */
+    private void followVolumes(List<Entry> entries, Set<Id> withoutData) {
+        Map<String, Id> ofApplications = byCluster.values().stream()
+                .flatMap(List::stream)
+                .filter(Backup::isOfApplication)
+                .collect(Collectors.toMap(backup -> backup.id().toString(), Backup::id));
+        entries.removeIf(entry ->
+                ofApplications.containsKey(entry.id()) && entry.reason().isOfPeriod());
+        ofApplications.values().stream()
+                .filter(id -> !withoutData.contains(id))
+                .forEach(id -> entries.add(withVolumes(id)));
+    }
+
+    private static Entry withVolumes(Id backup) {
+        return new Entry(backup.toString(), KeepReason.Safety.WITH_VOLUMES, false);
     }
 
     /** When the real cluster has backups again, those of another one expire by the policy, but take the place of none. */

@@ -74,13 +74,6 @@ record LatestBackup(
             warn.accept(new Problem(
                     ExitCode.DONE, BackupMessage.LATEST_IS_PART, latest.id().brief(), latest.cluster()));
         }
-        List<Backup> passed = time.correctlyDated(backups).stream()
-                .filter(backup -> backup.complete() && backup.time().isAfter(newest.time()))
-                .toList();
-        if (!passed.isEmpty()) {
-            warn.accept(new Problem(
-                    ExitCode.DONE, BackupMessage.LATEST_PASSES, latest.id().brief(), passed.size()));
-        }
         return latest;
     }
 

@@ -29,6 +29,7 @@ import dev.jangada.settings.RetentionSettings;
 import dev.jangada.settings.Settings;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +97,12 @@ public final class Cluster {
 
     /** This cluster without the namespaces that the caller has selected. */
     public Cluster withAllNamespaces() {
-        return new Cluster(user, version, api.withAllNamespaces(), hints, name, etcd, hosts, repository);
+        return withNamespaces(List.of());
+    }
+
+    /** This cluster with other selected namespaces. */
+    public Cluster withNamespaces(List<String> namespaces) {
+        return new Cluster(user, version, api.withNamespaces(namespaces), hints, name, etcd, hosts, repository);
     }
 
     /** This cluster with other etcd endpoints or credentials. */

@@ -94,6 +94,7 @@ final class BackupForgetCommand implements Callable<Integer> {
             } else {
                 text(forget);
             }
+            forget.announced().forEach(jangada.terminal()::warn);
             if (!dryRun.isOn() && !forget.isEmpty()) {
                 confirm(forget.backups(), forget.volumes());
                 ForgetBackups.Result result = forget.run();

@@ -96,7 +96,7 @@ final class BackupListCommand implements Callable<Integer> {
     }
 
     private void text(BrowseRepository backups, BackupListing listing, Optional<KeptBackups> kept) {
-        List<Backup> found = shown(listing);
+        List<Backup> found = wide || tag != null ? shown(listing) : Backup.withNewestOfApplications(listing.backups());
         Terminal terminal = jangada.terminal();
         // Most repositories have no partial backups, and need no column for them.
         boolean some = found.stream().anyMatch(backup -> backup.holds() != Backup.Holds.ALL);
@@ -169,6 +169,12 @@ final class BackupListCommand implements Callable<Integer> {
         }
         rows.forEach(table::row);
         terminal.print(table);
+        if (found.size() < shown(listing).size()) {
+            terminal.flush();
+            terminal.note(
+                    BackupCommandMessage.APPLICATION_BACKUPS_HIDDEN,
+                    shown(listing).size() - found.size());
+        }
     }
 
     /** The tags of a backup, with its pin and, unless they have a column, the unusual reasons to keep it. */

@@ -26,6 +26,7 @@ import dev.jangada.settings.messages.Mistake;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,13 +142,15 @@ record ClusterSchedule(Jangada jangada, String cluster) {
                     throw new Problem(
                             ExitCode.USAGE, ScheduleCommandMessage.CONTROL_CHARACTER, Terminal.printable(word));
                 });
+        Optional<Duration> interval = jangada.globals().settings().timerInterval();
         return new UnitOptions(
                 unitCluster(),
                 executable,
                 arguments,
-                member().map(known -> FleetSchedule.calendar(known, jangada.folders()))
+                interval.map(every -> "*:0/" + every.toMinutes())
+                        .or(() -> member().map(known -> FleetSchedule.calendar(known, jangada.folders())))
                         .orElse(schedule.calendar()),
-                schedule.randomDelay(),
+                interval.isPresent() ? Duration.ZERO : schedule.randomDelay(),
                 schedule.timeout(),
                 needed(settings, executable),
                 scope);

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 record LastRuns(
         Optional<RunStatus> run,
         Optional<RunStatus> volumes,
+        Optional<RunStatus> applications,
         Optional<RunStatus> drill,
         Map<String, RunStatus> copies) {
 
@@ -32,6 +33,10 @@ record LastRuns(
                         ? RunStatusFile.ofVolumes(cluster.stateFolder(), schedule.cluster())
                                 .read()
                         : Optional.empty(),
+                cluster.settings()
+                        .timerInterval()
+                        .flatMap(_ -> RunStatusFile.ofApplications(cluster.stateFolder(), schedule.cluster())
+                                .read()),
                 cluster.settings().drill().enabled()
                         ? RunStatusFile.ofDrills(cluster.stateFolder(), schedule.cluster())
                                 .read()
@@ -44,7 +49,7 @@ record LastRuns(
         Optional<RunStatus> drillOfRun = drill.filter(
                 status -> run.stream().noneMatch(last -> last.begun().isAfter(status.begun())));
         return ScheduledRun.exitCode(Stream.concat(
-                        Stream.of(exitCode(run), exitCode(volumes), exitCode(drillOfRun)),
+                        Stream.of(exitCode(run), exitCode(volumes), exitCode(applications), exitCode(drillOfRun)),
                         copies.values().stream().map(RunStatus::exitCode))
                 .toList());
     }
@@ -56,6 +61,7 @@ record LastRuns(
     void addTo(ObjectNode json) {
         run.ifPresent(status -> json.set("lastRun", RunStatusFile.json(status)));
         volumes.ifPresent(status -> json.set("lastVolumeRun", RunStatusFile.json(status)));
+        applications.ifPresent(status -> json.set("lastApplicationRun", RunStatusFile.json(status)));
         drill.ifPresent(status -> json.set("lastDrillRun", RunStatusFile.json(status)));
         copies.forEach((name, status) -> json.withObjectProperty("lastCopyRuns").set(name, RunStatusFile.json(status)));
     }

@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
 final class ScheduleRunCommand implements Callable<Integer> {
 
     private static final String VOLUMES_OF = "--volumes-of";
+    private static final String BACKUP = "--backup";
     private static final String DRILL = "--drill";
 
     private static final String COPIES = "--copies";
@@ -33,6 +34,9 @@ final class ScheduleRunCommand implements Callable<Integer> {
 
     @Mixin
     private RepositoryAccessOptions access = new RepositoryAccessOptions();
+
+    @Option(names = BACKUP, descriptionKey = "schedule.run.backup")
+    private boolean backup;
 
     @Option(names = VOLUMES_OF, paramLabel = "ID", descriptionKey = "schedule.run.volumes-of")
     @Nullable
@@ -58,7 +62,7 @@ final class ScheduleRunCommand implements Callable<Integer> {
         var output = new Output(run, schedule, terminal);
         ScheduledRun.Result result = volumesOf != null || drillOnly || copiesOnly
                 ? run.runRest(new ScheduledRun.Rest(Optional.ofNullable(volumesOf), drillOnly, copiesOnly), output)
-                : run.run(output);
+                : backup ? run.runBackup(output) : run.run(output);
         return result.exitCode().code();
     }
 
@@ -78,7 +82,7 @@ final class ScheduleRunCommand implements Callable<Integer> {
         @Override
         public void onEnded(ScheduledRun.Part part, RunStatus status, Optional<Instant> nextDrill) {
             var rows = new ArrayList<>(
-                    part == ScheduledRun.Part.VOLUMES
+                    part == ScheduledRun.Part.VOLUMES || part == ScheduledRun.Part.APPLICATIONS
                             ? RunTable.volumeRows(terminal, status)
                             : RunTable.rows(terminal, status));
             nextDrill.ifPresent(time -> rows.add(RunTable.drillNotDue(terminal, time)));
@@ -102,9 +106,35 @@ final class ScheduleRunCommand implements Callable<Integer> {
         @Override
         public void onStillRunning(ScheduledRun.Part part) {
             terminal.warn(
-                    part == ScheduledRun.Part.VOLUMES
+                    part != ScheduledRun.Part.DRILL
                             ? ScheduleCommandMessage.VOLUMES_STILL_RUNNING
                             : ScheduleCommandMessage.DRILL_STILL_RUNNING);
+        }
+
+        @Override
+        public void onNothingDue(Instant nextBackup) {
+            terminal.say(
+                    ScheduleCommandMessage.NOTHING_DUE,
+                    nextBackup,
+                    run.cluster().hints().command("jangada", "schedule", "run", BACKUP));
+        }
+
+        @Override
+        public boolean detachBackup() {
+            Optional<String> unit =
+                    detached("-backup-" + run.cluster().clock().instant().getEpochSecond(), BACKUP);
+            unit.ifPresent(name -> terminal.note(ScheduleCommandMessage.BACKUP_DETACHED, name));
+            return unit.isPresent();
+        }
+
+        /** Starts this program again in a unit of its own, and returns that. */
+        private Optional<String> detached(String suffix, String... arguments) {
+            return run.systemd()
+                    // systemd removes the credentials of a service when it finishes.
+                    .filter(_ -> !terminal.environment().containsKey("CREDENTIALS_DIRECTORY"))
+                    .map(manager -> new TransientScope(manager, schedule.name() + suffix))
+                    .filter(scope -> scope.startAgain(arguments))
+                    .map(TransientScope::unit);
         }
 
         /** Under systemd, continues in another process, so that the timer can start the next backup meanwhile. */
@@ -118,9 +148,8 @@ final class ScheduleRunCommand implements Callable<Integer> {
                     .map(backup -> "-volumes-" + backup.substring(0, 8))
                     .orElseGet(() -> (rest.hasDrill() ? "-drill-" : "-copies-")
                             + run.cluster().clock().instant().getEpochSecond());
-            var scope = new TransientScope(run.systemd().get(), schedule.name() + suffix);
-            // systemd removes the credentials of a service when it finishes.
-            if (terminal.environment().containsKey("CREDENTIALS_DIRECTORY") || !scope.startAgain(arguments(rest))) {
+            Optional<String> unit = detached(suffix, arguments(rest));
+            if (unit.isEmpty()) {
                 terminal.warn(aboutFirst(
                         rest,
                         ScheduleCommandMessage.VOLUMES_ATTACHED,
@@ -134,7 +163,7 @@ final class ScheduleRunCommand implements Callable<Integer> {
                             ScheduleCommandMessage.VOLUMES_DETACHED,
                             ScheduleCommandMessage.DRILL_DETACHED,
                             ScheduleCommandMessage.COPIES_DETACHED),
-                    scope.unit());
+                    unit.get());
             return true;
         }
 

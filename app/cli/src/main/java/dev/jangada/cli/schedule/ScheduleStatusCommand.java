@@ -66,7 +66,7 @@ final class ScheduleStatusCommand implements Callable<Integer> {
                     .put("current", isRecorderCurrent));
             JsonOutput.print(jangada.terminal(), json);
         } else {
-            text(timer, recorder, last.run(), last.volumes(), last.drill(), last.copies());
+            text(timer, recorder, last);
             pausedUntil.ifPresent(end -> jangada.terminal()
                     .say(
                             ScheduleCommandMessage.PAUSED,
@@ -88,13 +88,10 @@ final class ScheduleStatusCommand implements Callable<Integer> {
         return last.exitCode().code();
     }
 
-    private void text(
-            Optional<Systemd.Timer> timer,
-            Optional<Systemd.Service> recorder,
-            Optional<RunStatus> run,
-            Optional<RunStatus> volumes,
-            Optional<RunStatus> drill,
-            Map<String, RunStatus> copies) {
+    private void text(Optional<Systemd.Timer> timer, Optional<Systemd.Service> recorder, LastRuns last) {
+        Optional<RunStatus> run = last.run();
+        Optional<RunStatus> drill = last.drill();
+        Map<String, RunStatus> copies = last.copies();
         Terminal terminal = jangada.terminal();
         var facts = new KeyValueList(terminal);
         facts.add(
@@ -114,7 +111,11 @@ final class ScheduleStatusCommand implements Callable<Integer> {
         }
         run.ifPresent(
                 status -> RunTable.rows(terminal, status).forEach(row -> facts.add(row.getFirst(), row.getLast())));
-        volumes.ifPresent(status -> {
+        last.applications().ifPresent(status -> {
+            facts.add(ScheduleCommandMessage.LAST_APPLICATION_RUN, TimeFormat.text(status.begun()));
+            RunTable.volumeRows(terminal, status).forEach(row -> facts.add(row.getFirst(), row.getLast()));
+        });
+        last.volumes().ifPresent(status -> {
             facts.add(ScheduleCommandMessage.LAST_VOLUME_RUN, TimeFormat.text(status.begun()));
             RunTable.volumeRows(terminal, status).forEach(row -> facts.add(row.getFirst(), row.getLast()));
         });

@@ -186,6 +186,14 @@ tests:
         values: 136800x36
       - series: jangada_volumes_run_failed{cluster="old"}
         values: 1x36
+      - series: jangada_volume_last_backup_timestamp_seconds{cluster="recent",volume="shop/db"}
+        values: 0+300x36
+      - series: jangada_volume_max_age_seconds{cluster="recent",volume="shop/db"}
+        values: 1200x36
+      - series: jangada_volume_last_backup_timestamp_seconds{cluster="old",volume="shop/db"}
+        values: 300x36
+      - series: jangada_volume_max_age_seconds{cluster="old",volume="shop/db"}
+        values: 1200x36
       - series: jangada_volume_failed{cluster="gap",volume="shop/uploads"}
         values: 1x36
       - series: jangada_volume_unprotected{cluster="gap",volume="shop/db"}
@@ -197,6 +205,7 @@ tests:
         eval_time: 2h
         exp_samples:
           - {labels: '{alertname="JangadaVolumeBackupTooOld",cluster="old"}', value: 1}
+          - {labels: '{alertname="JangadaVolumeIntervalMissed",cluster="old",volume="shop/db"}', value: 1}
           - {labels: '{alertname="JangadaVolumeBackupFailed",cluster="old"}', value: 1}
           - {labels: '{alertname="JangadaVolumeBackupFailed",cluster="gap",volume="shop/uploads"}', value: 1}
           - {labels: '{alertname="JangadaDatabaseNotProtected",cluster="gap",volume="shop/db"}', value: 1}

@@ -128,6 +128,28 @@ public enum Setting implements Message {
     RETENTION_KEEP_TAGS("retention.keepTags", ValueType.TEXTS, "[before-upgrade]"),
     RETENTION_KEEP_CHANGES("retention.keepChanges", ValueType.PERIOD, "30d", "14d"),
 
+    APPLICATIONS("applications", ValueType.SECTIONS),
+    APPLICATIONS_NAME("applications.name", ValueType.NAME, "databases"),
+    APPLICATIONS_NAMESPACES("applications.namespaces", ValueType.TEXTS, "[shop, 'team-*']"),
+    APPLICATIONS_NAMESPACE_SELECTOR("applications.namespaceSelector", ValueType.LABEL_SELECTOR, "stage=production"),
+    APPLICATIONS_CLAIMS("applications.claims", ValueType.PVC_NAMES, "['shop/data-db-*']"),
+    APPLICATIONS_SELECTOR("applications.selector", ValueType.LABEL_SELECTOR, "app.kubernetes.io/name=postgresql"),
+    APPLICATIONS_EVERY("applications.every", ValueType.TIME_SPAN, "1h"),
+    APPLICATIONS_RETENTION("applications.retention", ValueType.SECTION),
+    APPLICATIONS_KEEP_LAST("applications.retention.keepLast", RETENTION_KEEP_LAST),
+    APPLICATIONS_KEEP_HOURLY("applications.retention.keepHourly", RETENTION_KEEP_HOURLY),
+    APPLICATIONS_KEEP_DAILY("applications.retention.keepDaily", RETENTION_KEEP_DAILY),
+    APPLICATIONS_KEEP_WEEKLY("applications.retention.keepWeekly", RETENTION_KEEP_WEEKLY),
+    APPLICATIONS_KEEP_MONTHLY("applications.retention.keepMonthly", RETENTION_KEEP_MONTHLY),
+    APPLICATIONS_KEEP_YEARLY("applications.retention.keepYearly", RETENTION_KEEP_YEARLY),
+    APPLICATIONS_KEEP_WITHIN("applications.retention.keepWithin", RETENTION_KEEP_WITHIN),
+
+    APPLICATION_LIMITS("applicationLimits", ValueType.FEATURE),
+    LIMITS_MIN_INTERVAL("applicationLimits.minInterval", ValueType.TIME_SPAN, "15m", "1h"),
+    LIMITS_MAX_INTERVAL("applicationLimits.maxInterval", ValueType.TIME_SPAN, "7d", "1d"),
+    LIMITS_MIN_RETENTION("applicationLimits.minRetention", ValueType.PERIOD, "7d", "30d"),
+    LIMITS_MAX_RETENTION("applicationLimits.maxRetention", ValueType.PERIOD, "5y", "1y"),
+
     COPIES("copies", ValueType.SECTIONS),
     COPIES_NAME("copies.name", ValueType.NAME, "offsite"),
     COPIES_URL("copies.url", REPOSITORY_URL),
@@ -282,17 +304,19 @@ public enum Setting implements Message {
                 .isPresent();
     }
 
-    /** The setting of the first repository that this one repeats for a copy. */
+    /** The setting that this one repeats for a copy or an application. */
     public Optional<Setting> original() {
         return Optional.ofNullable(original);
     }
 
     /** The keys that each item of this list must have; the first is its name. */
     public List<Setting> required() {
-        if (this == HOSTS) {
-            return List.of(HOSTS_NAME, HOSTS_ROLES);
-        }
-        return this == COPIES ? List.of(COPIES_NAME, COPIES_URL) : List.of();
+        return switch (this) {
+            case HOSTS -> List.of(HOSTS_NAME, HOSTS_ROLES);
+            case APPLICATIONS -> List.of(APPLICATIONS_NAME);
+            case COPIES -> List.of(COPIES_NAME, COPIES_URL);
+            default -> List.of();
+        };
     }
 
     /** The setting that has a key. */

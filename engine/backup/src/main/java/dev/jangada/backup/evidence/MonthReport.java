@@ -127,7 +127,11 @@ public record MonthReport(
                 .filter(entry -> entry.about().cluster().equals(cluster))
                 .toList();
         var index = new EvidenceIndex(known, TrustedTime.at(now));
-        List<Line> lines = lines(cluster, all, index);
+        // The backups of applications are not verified one by one, and are no backups of the cluster.
+        List<Line> lines = lines(
+                cluster,
+                all.stream().filter(backup -> !backup.isOfApplication()).toList(),
+                index);
         List<Line> ofMonth =
                 lines.stream().filter(line -> isIn(line.time(), begin, until)).toList();
         var upTo = new EvidenceIndex(

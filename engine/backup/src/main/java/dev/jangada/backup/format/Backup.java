@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -46,6 +47,9 @@ public record Backup(Id id, Snapshot snapshot) {
      * follows.
      */
     private static final String PART = "jangada-part=";
+
+    /** The tag of a backup of one namespace that was made for the interval of a volume. It stays as long as its volume data. */
+    public static final String OF_APPLICATION = "jangada-application";
 
     /** Prefix of the tags that say what a backup lacks, and which earlier backup has it. */
     public static final String HOLD_PREFIX = "jangada-hold=";
@@ -190,6 +194,20 @@ public record Backup(Id id, Snapshot snapshot) {
                 .findFirst()
                 .map(tag -> tag.substring(PART.length()))
                 .orElse("");
+    }
+
+    /** See {@link #OF_APPLICATION}. */
+    public boolean isOfApplication() {
+        return holds() == Holds.PART && snapshot.tags().contains(OF_APPLICATION);
+    }
+
+    /** Leaves out all but the last backup of each application, of which there can be hundreds. */
+    public static List<Backup> withNewestOfApplications(List<Backup> oldestFirst) {
+        var seen = new HashSet<List<String>>();
+        return oldestFirst.reversed().stream()
+                .filter(backup -> !backup.isOfApplication() || seen.add(List.of(backup.cluster(), backup.part())))
+                .toList()
+                .reversed();
     }
 
     /** Whether it has an etcd snapshot, or a SQLite database in its place. */

@@ -74,7 +74,8 @@ public final class BackupCreator {
     public static CreatedBackup create(BackupRequest request, Supplier<Earlier> earlier) {
         for (String tag : request.tags()) {
             boolean isPin = NumberTag.KEEP_FOR.in(List.of(tag)).isPresent();
-            if ((Backup.isOwn(tag) && !isPin) || tag.isBlank() || tag.contains(",")) {
+            boolean isOfApplication = tag.equals(Backup.OF_APPLICATION) && request.isPart();
+            if ((Backup.isOwn(tag) && !isPin && !isOfApplication) || tag.isBlank() || tag.contains(",")) {
                 throw new Problem(ExitCode.USAGE, BackupMessage.BAD_TAG, tag);
             }
         }

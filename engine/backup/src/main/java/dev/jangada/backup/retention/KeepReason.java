@@ -22,6 +22,11 @@ public sealed interface KeepReason {
     /** The stable code in JSON output. */
     String code();
 
+    /** Whether it is one of the policy's rules by count or age, or the lack of all rules. */
+    default boolean isOfPeriod() {
+        return this instanceof Counted || this instanceof Within || this == Safety.NO_RULE;
+    }
+
     /** Several reasons in one line. */
     static String join(Collection<KeepReason> reasons, Locale locale) {
         return reasons.stream().map(reason -> reason.in(locale)).collect(Collectors.joining("; "));
@@ -140,6 +145,8 @@ public sealed interface KeepReason {
         LAST_AT_ALL("newest", RetentionMessage.KEPT_LAST_AT_ALL),
         /** It was made where the clock was ahead, so no rule counts it. */
         MISDATED("misdated", RetentionMessage.KEPT_MISDATED),
+        /** It was made for the interval of a volume, and stays as long as that data. */
+        WITH_VOLUMES("with-volumes", RetentionMessage.KEPT_WITH_VOLUMES),
         /** The run that applies the policy has made it. */
         JUST_MADE("just-created", RetentionMessage.KEPT_JUST_MADE),
         /** It was written last, whatever its date, and stores the open holds. */

@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +36,8 @@ public record RetentionPolicy(
 
     /** No limit: restic's {@code unlimited}. */
     public static final int ALL = -1;
+
+    private static final String WITHIN = "within-";
 
     /** Larger counts would reach beyond the range of an {@link Instant}. */
     private static final int MAX_PERIODS = 1_000_000;
@@ -97,6 +102,35 @@ public record RetentionPolicy(
                         ages.values().stream().map(age -> age.before(time)))
                 .min(Comparator.naturalOrder())
                 .orElse(from);
+    }
+
+    /** The rules by count and by age as one word, such as {@code daily:7+within-last:48h}, for a tag. */
+    public String word() {
+        return Stream.concat(
+                        new TreeMap<>(counts)
+                                .entrySet().stream().map(rule -> rule.getKey().code() + ":" + rule.getValue()),
+                        new TreeMap<>(ages)
+                                .entrySet().stream()
+                                        .map(rule -> WITHIN + rule.getKey().code() + ":" + rule.getValue()))
+                .collect(Collectors.joining("+"));
+    }
+
+    /**
+     * Reads a {@link #word}.
+     *
+     * @throws IllegalArgumentException if it has a rule that this release does not know
+     */
+    public static RetentionPolicy ofWord(String word) {
+        RetentionPolicy policy = NONE;
+        for (String rule : word.split("\\+", -1)) {
+            String value = rule.substring(rule.indexOf(':') + 1);
+            var period =
+                    RetentionPeriod.valueOf(rule.replaceAll(WITHIN + "|:.*", "").toUpperCase(Locale.ROOT));
+            policy = rule.startsWith(WITHIN)
+                    ? policy.keepWithin(period, ResticDuration.parse(value))
+                    : policy.keep(period, Integer.parseInt(value));
+        }
+        return policy;
     }
 
     /** Whether it has no rules for backups. */

@@ -48,6 +48,11 @@ public record RunStatusFile(Path path) {
         return new RunStatusFile(folder(state).resolve(UnitFiles.name(cluster) + "@volumes.json"));
     }
 
+    /** The status file of the volume backups that have a shorter interval than the calendar. */
+    public static RunStatusFile ofApplications(Path state, String cluster) {
+        return new RunStatusFile(folder(state).resolve(UnitFiles.name(cluster) + "@applications.json"));
+    }
+
     /** The status file of a cluster's scheduled drills. */
     public static RunStatusFile ofDrills(Path state, String cluster) {
         return new RunStatusFile(folder(state).resolve(UnitFiles.name(cluster) + "@drill.json"));

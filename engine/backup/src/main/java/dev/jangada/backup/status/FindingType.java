@@ -182,6 +182,7 @@ public enum FindingType {
     DATABASES_NOT_PAUSED(degraded(BACKUPS).notifies(Topic.VOLUMES, "databases").of(Layer.VOLUMES)),
     DATABASES_UNPROTECTED(degraded(BACKUPS).notifies(Topic.VOLUMES, "databases").of(Layer.VOLUMES)),
     VOLUMES_TOO_OLD(degraded(BACKUPS).notifies(Topic.VOLUMES, "age").of(Layer.VOLUMES)),
+    INTERVAL_MISSED(degraded(BACKUPS).notifies(Topic.VOLUMES, "interval").of(Layer.VOLUMES)),
     IMAGE_GAPS(degraded(BACKUPS).notifies(Topic.VOLUMES, "images").of(Layer.IMAGES)),
     VOLUMES_NOT_SET_UP(degraded(BACKUPS).notifies(Topic.VOLUMES, "setup")),
     NO_VOLUME_BACKUP(note(BACKUPS)),

@@ -6,6 +6,7 @@ import dev.jangada.backup.status.StatusRequest.NextCommand;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** The findings about volume backups. */
@@ -54,6 +55,23 @@ final class VolumeFindings {
                     FindingType.MANUAL_VOLUMES_FAILED,
                     create,
                     next.line("jangada", "backup", "create", "--accept", VolumeStatus.FAILURES)));
+        }
+        List<VolumeStatus.Interval> missed = volumes.intervals().stream()
+                .filter(interval -> interval.isMissed(now))
+                .sorted(Comparator.comparing(interval -> interval.newest().orElseThrow()))
+                .toList();
+        if (!missed.isEmpty()) {
+            findings.add(StatusFinding.of(
+                    FindingType.INTERVAL_MISSED,
+                    missed.getFirst().volume(),
+                    missed.getFirst().every(),
+                    seconds(missed.getFirst().newest().orElseThrow()),
+                    missed.size() - 1,
+                    StatusEvaluator.some(missed.stream()
+                            .skip(1)
+                            .map(VolumeStatus.Interval::volume)
+                            .toList()),
+                    next.line("jangada", "schedule", "status")));
         }
         if (volumes.attempted().isEmpty()) {
             findings.add(StatusFinding.of(FindingType.NO_VOLUME_BACKUP, create));

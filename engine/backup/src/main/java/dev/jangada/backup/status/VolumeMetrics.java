@@ -63,5 +63,15 @@ public final class VolumeMetrics {
                 "jangada_volume_unprotected",
                 "1 for each volume whose database has neither a consistent copy nor a dump.");
         volumes.unprotected().keySet().forEach(name -> out.sample(1, "volume", name));
+        if (!volumes.intervals().isEmpty()) {
+            out.gauge(
+                    "jangada_volume_last_backup_timestamp_seconds",
+                    "When the newest backup of a volume with an interval of its own began; 0 for never.");
+            volumes.intervals()
+                    .forEach(each ->
+                            out.sample(each.newest().orElse(Instant.EPOCH).getEpochSecond(), "volume", each.volume()));
+            out.gauge("jangada_volume_max_age_seconds", "The age at which that backup has missed its interval.");
+            volumes.intervals().forEach(each -> out.sample(each.maxAge().toSeconds(), "volume", each.volume()));
+        }
     }
 }

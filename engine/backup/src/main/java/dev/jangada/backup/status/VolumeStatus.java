@@ -8,6 +8,7 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,7 @@ import java.util.SortedMap;
  * @param stored the PVCs that {@code newest} or a later run has backed up, and that are protected and have not failed since
  * @param use why there are volume backups
  * @param images empty unless the newest run of all volumes has stored container images
+ * @param intervals the volumes that have an interval of their own, by name
  */
 public record VolumeStatus(
         Optional<Duration> maxAge,
@@ -41,7 +43,8 @@ public record VolumeStatus(
         Optional<EvidenceEntry> verification,
         Set<String> stored,
         Use use,
-        Optional<Images> images) {
+        Optional<Images> images,
+        List<Interval> intervals) {
 
     /** The subject for {@code backup create --accept} that ends the failures of manual volume backups. */
     public static final String FAILURES = "volumes";
@@ -73,6 +76,20 @@ public record VolumeStatus(
      * @param gaps names those that it lacks
      */
     public record Images(Instant time, long stored, long wanted, Optional<LocalizedMessage> gaps) {}
+
+    /**
+     * A volume that has an interval of its own.
+     *
+     * @param newest when its newest backup began, which is the oldest data at risk; empty if it has none
+     * @param maxAge the age at which the interval has been missed
+     */
+    public record Interval(String volume, Duration every, Optional<Instant> newest, Duration maxAge) {
+
+        /** A volume without any backup is among the gaps. */
+        public boolean isMissed(Instant now) {
+            return newest.filter(time -> time.plus(maxAge).isBefore(now)).isPresent();
+        }
+    }
 
     /** Reads the state of a cluster's volume backups, whose format this module does not know. */
     @FunctionalInterface

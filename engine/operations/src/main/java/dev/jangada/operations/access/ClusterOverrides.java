@@ -33,9 +33,9 @@ public record ClusterOverrides(
         namespaces = List.copyOf(namespaces);
     }
 
-    public ClusterOverrides withAllNamespaces() {
+    public ClusterOverrides withNamespaces(List<String> others) {
         return new ClusterOverrides(
-                kubeconfig, context, List.of(), encryptionConfig, etcdPrefix, etcdForce, contextNamespace, tokenFile);
+                kubeconfig, context, others, encryptionConfig, etcdPrefix, etcdForce, contextNamespace, tokenFile);
     }
 
     /** Nothing but a kubeconfig is passed. */

@@ -12,6 +12,7 @@ import dev.jangada.hosts.ssh.SshConnector;
 import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.ConfiguredRules;
 import dev.jangada.operations.access.jobs.JobNodes;
 import dev.jangada.operations.backup.running.VolumeLock;
 import dev.jangada.operations.backup.running.VolumeStateMessage;
@@ -32,11 +33,16 @@ import dev.jangada.volumes.mount.MountMessage;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.plan.VolumeOptions;
+import dev.jangada.volumes.plan.VolumePlan;
 import dev.jangada.volumes.plan.VolumePlanner;
 import dev.jangada.volumes.plan.VolumeSurvey;
 import dev.jangada.volumes.restore.LaterWrites;
 import dev.jangada.volumes.restore.WrittenVolumes;
+import dev.jangada.volumes.schedule.Timetable;
+import dev.jangada.volumes.schedule.Timetable.Turn;
+import dev.jangada.volumes.schedule.VolumeRule;
 import dev.jangada.volumes.store.Origin;
+import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
@@ -44,6 +50,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -127,18 +134,21 @@ public final class BackupVolumes {
     }
 
     /**
-     * Backs up the volumes, and stores the record of the run. Every failure is part of the result, so that it cannot hide the backup.
+     * Backs up the volumes that are due in a scheduled run, and stores the record of the run. Every failure is part of the result, so that it cannot hide the backup.
      *
      * @param backup the backup that the volumes belong to
      * @param isRepeated the failures after which the caller tries again. They are thrown instead, so that not every attempt stores a record
      */
     public VolumeRun run(Repository repository, Backup backup, VolumeListener listener, Predicate<Problem> isRepeated) {
-        return run(repository, backup, Optional.empty(), listener, isRepeated);
+        Turn turn = backup.isOfApplication() ? Turn.FREQUENT : Turn.CALENDAR;
+        return run(repository, backup, Optional.empty(), listener, isRepeated, turn);
     }
 
-    /** @param ssh a connector that has asked its questions already */
+    /** Backs up all volumes.
+     *
+     * @param ssh a connector that has asked its questions already */
     VolumeRun run(Repository repository, Backup backup, Optional<SshConnector> ssh, VolumeListener listener) {
-        return run(repository, backup, ssh, listener, _ -> false);
+        return run(repository, backup, ssh, listener, _ -> false, Turn.ALL);
     }
 
     private VolumeRun run(
@@ -146,7 +156,8 @@ public final class BackupVolumes {
             Backup backup,
             Optional<SshConnector> ssh,
             VolumeListener listener,
-            Predicate<Problem> isRepeated) {
+            Predicate<Problem> isRepeated,
+            Turn turn) {
         Instant started = cluster.clock().instant();
         Origin origin = Origin.of(backup, cluster.tool());
         boolean isLimited = backup.holds() == Backup.Holds.PART;
@@ -154,8 +165,8 @@ public final class BackupVolumes {
         VolumeRun run;
         try {
             requireOwnCluster(repository, backup);
-            run = VolumeLock.with(
-                    cluster,
+            run = locked(
+                    turn,
                     backup.cluster(),
                     () -> connected(ssh, Optional.of(repository), (api, nodes) -> {
                         var request = new VolumeBackupRun.Request(
@@ -165,7 +176,9 @@ public final class BackupVolumes {
                                 transfer(),
                                 cluster.stateFolder(),
                                 settings.timeout(),
-                                images(repository, backup));
+                                images(repository, backup),
+                                ConfiguredRules.of(cluster.settings()),
+                                turn);
                         return VolumeBackupRun.run(api, nodes, store, request, listener);
                     }));
         } catch (Problem problem) {
@@ -188,7 +201,16 @@ public final class BackupVolumes {
             }
         }
         try {
-            store.runs().add(run, settings.isScheduled()).ifPresent(lock -> listener.warn(lock.localized()));
+            (turn == Turn.FREQUENT
+                            ? store.runs()
+                                    .addOfApplication(
+                                            run,
+                                            cluster.api()
+                                                    .overrides()
+                                                    .namespaces()
+                                                    .getFirst())
+                            : store.runs().add(run, settings.isScheduled()))
+                    .ifPresent(lock -> listener.warn(lock.localized()));
             return run;
         } catch (Problem problem) {
             return new VolumeRun(
@@ -201,6 +223,34 @@ public final class BackupVolumes {
                     run.notCovered(),
                     run.failure().or(() -> Optional.of(Remark.of(problem))));
         }
+    }
+
+    /** The runs of the calendar and of the frequent volumes have no volume in common. The caller holds the lock of the frequent ones. */
+    private VolumeRun locked(Turn turn, String name, Supplier<VolumeRun> work) {
+        return switch (turn) {
+            case FREQUENT -> work.get();
+            case CALENDAR -> VolumeLock.with(cluster, name, work);
+            case ALL ->
+                VolumeLock.with(
+                        cluster,
+                        name,
+                        () -> cluster.settings().timerInterval().isEmpty()
+                                ? work.get()
+                                : VolumeLock.whenFree(cluster, VolumeBackupRun.frequentLane(name), work));
+        };
+    }
+
+    /**
+     * The interval and the retention rules of each PVC in a plan.
+     *
+     * @throws Problem as {@link #plan}
+     */
+    public SortedMap<VolumeName, VolumeRule> rules(VolumePlan plan) {
+        return connected(
+                Optional.empty(),
+                Optional.empty(),
+                (api, _) -> Timetable.of(api, ConfiguredRules.of(cluster.settings()), plan)
+                        .rules());
     }
 
     /** Why the run of a backup is partial although it has stored a volume; empty if its databases are as protected as the settings ask, and no warning needs action. */

@@ -93,6 +93,12 @@ public final class CreateBackup implements AutoCloseable {
         public static final Request SCHEDULED =
                 new Request(DEFAULT.inputs(), List.of(), false, true).withVolumes(Volumes.OMITTED);
 
+        /** The objects of one namespace, for the volumes that have a shorter interval than the calendar. */
+        public static final Request OF_APPLICATION = new Request(
+                        Set.of(Input.API), List.of(Backup.OF_APPLICATION), false, true)
+                .withVolumes(Volumes.OMITTED)
+                .withKeepFor(Optional.of(Duration.ZERO));
+
         /** With the volumes that the settings select, and without accepting a hold. */
         public Request(Set<Input> inputs, List<String> tags, boolean isNewCluster, boolean isScheduled) {
             this(inputs, tags, isNewCluster, isScheduled, Volumes.AS_CONFIGURED, List.of(), Optional.empty());
@@ -369,7 +375,8 @@ public final class CreateBackup implements AutoCloseable {
         var selection = new BackupSelection(
                 cluster.settings().selection(), cluster.api().overrides().namespaces());
         Selection asked = selection.selection(connections.api().map(LiveSource::kinds));
-        boolean isPart = !request.isScheduled() && selection.isPart();
+        boolean isPart =
+                request.tags().contains(Backup.OF_APPLICATION) || (!request.isScheduled() && selection.isPart());
         Optional<NamespaceAccess> access = namespaceAccess(name, asked, isPart);
         access.ifPresent(found -> cluster.notices().warn(found.note()));
         isNarrowed = access.isPresent();

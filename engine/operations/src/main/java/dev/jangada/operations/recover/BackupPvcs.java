@@ -1,5 +1,7 @@
 package dev.jangada.operations.recover;
 
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.kube.model.Coverage;
 import dev.jangada.kube.model.KubeObject;
@@ -9,9 +11,12 @@ import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.restore.DumpCommands;
 import dev.jangada.operations.source.ChosenMoment;
+import dev.jangada.operations.source.NewestData;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.Problem;
+import dev.jangada.recovery.volumes.PlannedVolume;
+import dev.jangada.recovery.volumes.VolumeAction;
 import dev.jangada.restore.data.VolumeUsers;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.VolumeApi;
@@ -30,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,16 +46,28 @@ final class BackupPvcs implements AutoCloseable {
     /** All objects that the recovery restores. */
     private final ObjectSource objects;
 
+    private final String dataOf;
     private final SourceVolumes volumes;
     private final Map<VolumeName, VolumeBackup> stored;
     private final Set<VolumeName> missing;
     private final NodeHosts hosts;
     private final SortedMap<String, BoundVolume> bound = new TreeMap<>();
 
-    private BackupPvcs(ObjectSource backup, ObjectSource objects, HostConnections connections) {
+    private BackupPvcs(
+            ObjectSource backup,
+            ObjectSource objects,
+            Function<SourceVolumes, String> later,
+            HostConnections connections) {
         this.backup = backup;
         this.objects = objects;
-        this.volumes = SourceVolumes.of(backup).orElseThrow();
+        SourceVolumes own = SourceVolumes.of(backup).orElseThrow();
+        this.dataOf = later.apply(own);
+        this.volumes = dataOf.isEmpty()
+                ? own
+                : SourceVolumes.withDataOf(
+                        own.repository(),
+                        own.backup().orElseThrow(),
+                        new Backups(own.repository()).find(dataOf, own.cluster()));
         this.stored = volumes.all();
         // Older data never takes the place of missing data unless the user chooses it.
         this.missing = volumes.missing();
@@ -72,10 +90,15 @@ final class BackupPvcs implements AutoCloseable {
     /**
      * Opens a backup, or a moment after it.
      *
+     * @param later returns the ID of a later backup whose volume data is used, or nothing
      * @param connections stay open when this is closed
      * @throws Problem if its objects or the list of volume backups cannot be read
      */
-    static BackupPvcs open(Cluster cluster, SourceName.StoredBackup name, HostConnections connections) {
+    static BackupPvcs open(
+            Cluster cluster,
+            SourceName.StoredBackup name,
+            Function<SourceVolumes, String> later,
+            HostConnections connections) {
         ObjectSource backup = cluster.sources().open(name);
         ObjectSource objects = backup;
         try {
@@ -83,11 +106,23 @@ final class BackupPvcs implements AutoCloseable {
             if (!hasAllVolumes(backup.coverage())) {
                 objects = cluster.sources().openEtcd(name);
             }
-            return new BackupPvcs(backup, objects, connections);
+            return new BackupPvcs(backup, objects, later, connections);
         } catch (RuntimeException e) {
             close(backup, objects);
             throw e;
         }
+    }
+
+    /** The ID of the backup that has newer volume data than a source; empty if none has. */
+    static String newest(SourceVolumes source) {
+        Backup own = source.backup().orElseThrow();
+        Backup last = NewestData.lastBackup(source.repository(), own);
+        return last.equals(own) ? "" : last.id().toString();
+    }
+
+    /** What a plan stores, so that a resumed recovery writes the same data. */
+    PlannedVolume planned(BoundVolume volume, String host, VolumeAction action) {
+        return new PlannedVolume(volume.name().toString(), host, action, dataOf);
     }
 
     private static boolean hasAllVolumes(Coverage coverage) {

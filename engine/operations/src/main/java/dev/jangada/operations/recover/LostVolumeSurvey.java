@@ -121,7 +121,7 @@ final class LostVolumeSurvey {
             FoundDirectory directory = directories.get(i);
             VolumeAction action = action(volume, directory, reinstalled.contains(name));
             if (action != VolumeAction.KEEP) {
-                volumes.add(new PlannedVolume(volume.name().toString(), name, action));
+                volumes.add(pvcs.planned(volume, name, action));
             }
             if (action.isLost()
                     && action != VolumeAction.RESTORE
@@ -184,8 +184,7 @@ final class LostVolumeSurvey {
     }
 
     private synchronized void unchecked(List<BoundVolume> unknown, String host, Problem reason) {
-        unknown.forEach(
-                volume -> volumes.add(new PlannedVolume(volume.name().toString(), host, VolumeAction.UNCHECKED)));
+        unknown.forEach(volume -> volumes.add(pvcs.planned(volume, host, VolumeAction.UNCHECKED)));
         warnings.add(LocalizedMessage.of(
                 RecoveryWarning.VOLUMES_UNCHECKED,
                 unknown.size(),

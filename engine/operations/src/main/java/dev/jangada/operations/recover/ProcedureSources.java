@@ -11,6 +11,7 @@ import dev.jangada.operations.retention.inuse.SourcesInUse;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.plan.RecoveryPlan;
+import dev.jangada.recovery.volumes.PlannedVolume;
 import dev.jangada.repair.procedure.RepairPlan;
 import dev.jangada.repository.Repository;
 import java.util.List;
@@ -21,7 +22,14 @@ import java.util.stream.Stream;
 record ProcedureSources(Cluster cluster, Operation operation, List<SourceName.StoredBackup> backups) {
 
     static ProcedureSources of(Cluster cluster, RecoveryPlan plan) {
-        return of(cluster, new Operation(SourceUse.Type.RECOVERY, plan.id()), plan.source().stream());
+        return of(
+                cluster,
+                new Operation(SourceUse.Type.RECOVERY, plan.id()),
+                Stream.concat(
+                        plan.source().stream(),
+                        Stream.of(PlannedVolume.dataOf(plan.volumes()))
+                                .filter(id -> !id.isEmpty())
+                                .map(id -> "backup:" + id)));
     }
 
     /** Steps name their backups among their parameters, each in its own way. */

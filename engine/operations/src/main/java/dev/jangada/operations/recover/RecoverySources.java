@@ -5,6 +5,7 @@ import dev.jangada.hosts.pki.ClusterPki;
 import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.SourceName;
+import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.plan.RecoveryPlan;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /** The sources of the recoveries of one command. It keeps a backup open while its volumes are needed. */
 final class RecoverySources implements SourceFiles, AutoCloseable {
@@ -56,14 +58,15 @@ final class RecoverySources implements SourceFiles, AutoCloseable {
     }
 
     @Override
-    public Optional<VolumeData> volumes(String source, HostConnections hosts) {
-        return open(source, hosts).map(VolumeData.class::cast);
+    public Optional<VolumeData> volumes(String source, String dataOf, HostConnections hosts) {
+        return open(source, _ -> dataOf, hosts).map(VolumeData.class::cast);
     }
 
-    private synchronized Optional<LostVolumes> open(String source, HostConnections hosts) {
+    private synchronized Optional<LostVolumes> open(
+            String source, Function<SourceVolumes, String> dataOf, HostConnections hosts) {
         return SourceName.parse(source) instanceof SourceName.StoredBackup name
                 ? Optional.of(opened.computeIfAbsent(
-                        source, _ -> new LostVolumes(cluster, BackupPvcs.open(cluster, name, hosts), source)))
+                        source, _ -> new LostVolumes(cluster, BackupPvcs.open(cluster, name, dataOf, hosts), source)))
                 : Optional.empty();
     }
 
@@ -77,7 +80,8 @@ final class RecoverySources implements SourceFiles, AutoCloseable {
         }
         VolumeFindings findings;
         try {
-            Optional<LostVolumes> lost = open(plan.source().get(), hosts);
+            Optional<LostVolumes> lost =
+                    open(plan.source().get(), volumes -> isNewest(request) ? BackupPvcs.newest(volumes) : "", hosts);
             if (lost.isEmpty()) {
                 return plan;
             }
@@ -111,6 +115,11 @@ final class RecoverySources implements SourceFiles, AutoCloseable {
                         new VolumeFindings(extended.volumes(), images.summary().bytes(), List.of(), List.of()),
                         StepType.withImages(extended.steps())))
                 .orElse(extended);
+    }
+
+    private static boolean isNewest(RecoverRequest request) {
+        return request.from().stream()
+                .allMatch(from -> SourceName.parse(from) instanceof SourceName.StoredBackup name && name.isNewest());
     }
 
     private synchronized Optional<VolumeBackup> images(String source) {

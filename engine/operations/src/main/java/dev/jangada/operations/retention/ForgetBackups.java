@@ -17,6 +17,7 @@ import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.files.Shell;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ConfiguredRetention;
+import dev.jangada.operations.access.ConfiguredRules;
 import dev.jangada.operations.fleet.StatusPublisher;
 import dev.jangada.operations.repository.CheckRepository;
 import dev.jangada.operations.repository.CopyIdentity;
@@ -44,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -125,6 +127,7 @@ public final class ForgetBackups {
     private final List<SourceUse> unstored;
     private final List<Backup> namedBackups = new ArrayList<>();
     private final List<VolumeBackup> namedVolumes = new ArrayList<>();
+    private final List<Problem> announced = new ArrayList<>();
     private RetentionPolicy policy;
     private Optional<String> whose = Optional.empty();
     private RetentionPlan backups = NO_BACKUPS;
@@ -173,19 +176,47 @@ public final class ForgetBackups {
     private void planByPolicy() {
         if (policy.isEmpty() && request.scope() == Scope.ALL) {
             policy = ConfiguredRetention.of(cluster.retention());
-            if (policy.isEmpty() && catalog.recordedClusters().isEmpty()) {
+            if (policy.isEmpty()
+                    && catalog.recordedClusters().isEmpty()
+                    && !cluster.settings().volumes().applications().hasRetention()) {
                 throw new Problem(ExitCode.USAGE, ForgetMessage.FORGET_WHAT);
             }
         }
         whose = request.allClusters() ? Optional.empty() : cluster.backups().clusterIn(new Backups(repository));
         catalog.requireNoHiddenMoments(whose);
         if (request.scope().includes(DataKind.BACKUPS)) {
-            backups =
-                    new BackupForgetter(repository, catalog::log, unstored).plan(policy, whose, now, request.staying());
+            backups = new BackupForgetter(repository, catalog::log, unstored)
+                    .plan(policy, whose, now, request.staying(), withoutData());
         }
         if (request.scope().includes(DataKind.VOLUME_BACKUPS)) {
-            volumes = planVolumes(forgetter -> forgetter.plan(policy));
+            volumes = planVolumes(forgetter -> {
+                announced.addAll(forgetter.announce(policy));
+                return forgetter.plan(policy);
+            });
         }
+    }
+
+    /** The backups of applications whose volume data has expired. They all stay while that data cannot be listed completely. */
+    private Set<Id> withoutData() {
+        if (catalog.backups(whose).stream().noneMatch(Backup::isOfApplication)) {
+            return Set.of();
+        }
+        try {
+            Optional<RecordOfSnapshots> record = repository.nestedRepository().record();
+            Set<Id> listed = record.map(RecordOfSnapshots::requireComplete).orElse(Set.of());
+            Set<Id> found = volumePlanner().forgetters(whose).stream()
+                    .flatMap(forgetter -> forgetter.withoutData(policy).stream())
+                    .collect(Collectors.toSet());
+            record.ifPresent(complete -> complete.requireNoneMissed(listed));
+            return found;
+        } catch (Problem reportedWithTheVolumes) {
+            return Set.of();
+        }
+    }
+
+    /** What changed retention rules of volumes will remove when their waiting time is over. */
+    public List<Problem> announced() {
+        return announced;
     }
 
     private void planByIds() {
@@ -230,7 +261,12 @@ public final class ForgetBackups {
     }
 
     private VolumeRemoval planVolumes(Function<VolumeForgetter, VolumeRemoval> rule) {
-        return new VolumeRemovalPlanner(catalog, backups, unstored, now).plan(whose, rule);
+        return volumePlanner().plan(whose, rule);
+    }
+
+    private VolumeRemovalPlanner volumePlanner() {
+        return new VolumeRemovalPlanner(
+                catalog, backups, unstored, now, policy, ConfiguredRules.of(cluster.settings()));
     }
 
     /** The plan for backups, audit records and recorded changes. */

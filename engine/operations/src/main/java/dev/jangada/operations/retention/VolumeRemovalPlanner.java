@@ -6,14 +6,19 @@ import dev.jangada.backup.changes.Window;
 import dev.jangada.backup.evidence.SourceUse;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.retention.KeepList;
+import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.RetentionPlan;
+import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.operations.repository.catalog.RepositoryCatalog;
 import dev.jangada.operations.repository.catalog.RestorePoint;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Id;
+import dev.jangada.volumes.maintenance.OwnRules;
 import dev.jangada.volumes.maintenance.VolumeForgetter;
 import dev.jangada.volumes.maintenance.VolumeNeeds;
 import dev.jangada.volumes.maintenance.VolumeRemoval;
+import dev.jangada.volumes.schedule.VolumeRules;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeRuns;
@@ -33,9 +38,19 @@ final class VolumeRemovalPlanner {
     private final RetentionPlan backups;
     private final List<SourceUse> unstored;
     private final Instant now;
+    private final RetentionPolicy policy;
+    private final VolumeRules rules;
 
     /** @param backups what is removed before the volume backups */
-    VolumeRemovalPlanner(RepositoryCatalog catalog, RetentionPlan backups, List<SourceUse> unstored, Instant now) {
+    VolumeRemovalPlanner(
+            RepositoryCatalog catalog,
+            RetentionPlan backups,
+            List<SourceUse> unstored,
+            Instant now,
+            RetentionPolicy policy,
+            VolumeRules rules) {
+        this.policy = policy;
+        this.rules = rules;
         this.catalog = catalog;
         this.backups = backups;
         this.unstored = unstored;
@@ -44,6 +59,11 @@ final class VolumeRemovalPlanner {
 
     /** Applies a rule to one cluster, or to each. */
     VolumeRemoval plan(Optional<String> whose, Function<VolumeForgetter, VolumeRemoval> rule) {
+        return VolumeRemoval.of(forgetters(whose).stream().map(rule).toList());
+    }
+
+    /** One for each cluster that has volume backups. */
+    List<VolumeForgetter> forgetters(Optional<String> whose) {
         List<String> names = Stream.concat(
                         catalog.volumes(whose).all().stream().map(VolumeBackup::origin),
                         catalog.runs(whose).stream().map(VolumeRuns.Entry::origin))
@@ -59,9 +79,7 @@ final class VolumeRemovalPlanner {
                     .nested()
                     .ifPresent(nested -> savedAt.putAll(nested.snapshots().savedAt()));
         }
-        return VolumeRemoval.of(names.stream()
-                .map(name -> rule.apply(volumeForgetter(name, savedAt)))
-                .toList());
+        return names.stream().map(name -> volumeForgetter(name, savedAt)).toList();
     }
 
     private VolumeForgetter volumeForgetter(String name, Map<Id, Instant> savedAt) {
@@ -72,18 +90,42 @@ final class VolumeRemovalPlanner {
         Stream<RestorePoint> moments = catalog.moments(name).stream()
                 .flatMap(point -> point.window().flatMap(this::afterExpiry).stream())
                 .map(catalog::point);
-        VolumeNeeds needed = VolumeNeeds.of(Stream.concat(staying.stream().map(catalog::point), moments)
-                .map(RestorePoint::lastingNeeds)
-                .toList());
+        VolumeNeeds lasting = needs(Stream.concat(
+                staying.stream().filter(backup -> !backup.isOfApplication()).map(catalog::point), moments));
+        VolumeNeeds needed = VolumeNeeds.of(List.of(
+                lasting, needs(staying.stream().filter(Backup::isOfApplication).map(catalog::point))));
         Optional<Instant> recordedUntil = catalog.moments(name).stream()
                 .flatMap(point -> point.window().stream())
                 .map(window -> window.last().time())
                 .max(Comparator.naturalOrder());
-        List<SourceUse> uses = new KeepRules(
-                        catalog.repository(), catalog.snapshots(), savedAt, Optional.of(name), now, unstored)
-                .uses(name);
+        var keep = new KeepRules(catalog.repository(), catalog.snapshots(), savedAt, Optional.of(name), now, unstored);
+        KeepList reasons = keep.listed(policy);
+        List<Backup> binding = staying.stream()
+                .filter(backup ->
+                        reasons.reasons(backup.id().toString()).stream().anyMatch(VolumeRemovalPlanner::isBinding))
+                .toList();
         return new VolumeForgetter(
-                catalog.history(name), staying, needed, uses, recordedUntil, TrustedTime.of(now, all, savedAt));
+                catalog.history(name),
+                staying,
+                needed,
+                lasting,
+                new OwnRules(rules::permits, binding, savedAt),
+                keep.uses(name),
+                recordedUntil,
+                TrustedTime.of(now, all, savedAt));
+    }
+
+    private static VolumeNeeds needs(Stream<RestorePoint> points) {
+        return VolumeNeeds.of(points.map(RestorePoint::lastingNeeds).toList());
+    }
+
+    /** Somebody wants such a backup whole. */
+    private static boolean isBinding(KeepReason reason) {
+        return reason instanceof KeepReason.Pinned
+                || reason instanceof KeepReason.Tagged
+                || reason instanceof KeepReason.Held
+                || reason instanceof KeepReason.LastStart
+                || reason instanceof KeepReason.InUse;
     }
 
     /** What this plan leaves of a period of recorded moments. */

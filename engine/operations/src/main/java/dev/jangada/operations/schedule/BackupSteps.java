@@ -111,7 +111,10 @@ final class BackupSteps implements PartSteps {
     @Override
     public List<Work> works(StepRetries retries) {
         RetentionPolicy policy = ConfiguredRetention.nightly(cluster.retention());
-        Due forget = policy.isEmpty() ? forgetChanges() : schedule.forget()::isDue;
+        Due forget =
+                policy.isEmpty() && !cluster.settings().volumes().applications().hasRetention()
+                        ? forgetChanges()
+                        : schedule.forget()::isDue;
         return ProtectStep.after(
                 List.of(
                         new Work(Step.CREATE, Due.ALWAYS, () -> create(retries)),

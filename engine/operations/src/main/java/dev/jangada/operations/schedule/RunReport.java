@@ -81,8 +81,8 @@ final class RunReport implements AutoCloseable {
                 writeMetrics(textfile -> MetricsText.write(run, textfile));
             }
             case VOLUMES -> notifier.volumeRunEnded(run);
-            case DRILL, COPIES -> {
-                // Their audit records become findings.
+            case DRILL, COPIES, APPLICATIONS -> {
+                // Their records become findings.
             }
         }
         callOnFailure(file, run);
@@ -93,6 +93,20 @@ final class RunReport implements AutoCloseable {
         copies.put(copy, run);
         store(file, run);
         callOnFailure(file, run);
+    }
+
+    /** @param isNews whether the run before had another result; {@code onFailure} is not called every few minutes */
+    void applicationsEnded(RunStatusFile file, RunStatus run, boolean isNews) {
+        parts.put(Part.APPLICATIONS, run);
+        store(file, run);
+        if (isNews) {
+            callOnFailure(file, run);
+        }
+    }
+
+    /** Reads the state only if there is a file for metrics. */
+    void writeVolumeMetrics(Supplier<Optional<VolumeStatus>> state) {
+        writeMetrics(textfile -> state.get().ifPresent(volumes -> VolumeMetrics.write(name, volumes, textfile)));
     }
 
     private void store(RunStatusFile file, RunStatus run) {
@@ -128,10 +142,7 @@ final class RunReport implements AutoCloseable {
         notifier.check(() -> seen);
         writeMetrics(textfile -> StatusMetrics.write(seen, textfile));
         switch (part) {
-            case VOLUMES ->
-                readBackups()
-                        .flatMap(BackupStatus::volumes)
-                        .ifPresent(volumes -> writeMetrics(textfile -> VolumeMetrics.write(name, volumes, textfile)));
+            case VOLUMES, APPLICATIONS -> writeVolumeMetrics(() -> readBackups().flatMap(BackupStatus::volumes));
             case DRILL -> writeDrillMetrics();
             case BACKUP -> readBackups().ifPresent(this::updateUnscheduledMetrics);
             default -> {}
@@ -203,6 +214,11 @@ final class RunReport implements AutoCloseable {
         } catch (Problem problem) {
             cluster.notices().warn(problem);
         }
+    }
+
+    /** Ends a run of the frequent volumes. The monitor expects its pings from the runs of the calendar. */
+    ScheduledRun.Result withoutPing() {
+        return end(List.of(), false);
     }
 
     /** Ends a run that another process continues. Only that one can ping a success. */

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +45,9 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
         BACKUP,
         VOLUMES,
         DRILL,
-        COPIES
+        COPIES,
+        /** The volumes that have a shorter interval than the calendar. They have runs of their own. */
+        APPLICATIONS
     }
 
     /**
@@ -81,6 +84,14 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
 
         /** A part is left out, because that of an earlier run is still in progress. */
         default void onStillRunning(Part part) {}
+
+        /** Neither a volume nor the backup of the cluster is due. */
+        default void onNothingDue(Instant nextBackup) {}
+
+        /** Offers the backup of the cluster to another process, which calls {@link #runBackup}. Returns whether one has taken it. */
+        default boolean detachBackup() {
+            return false;
+        }
 
         /** Offers the rest of the run to another process, which calls {@link #runRest}. Returns whether one has taken it. */
         default boolean detach(Rest rest) {
@@ -129,6 +140,41 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
      * @throws Problem if the cluster has no name, or another run holds the lock; or, after all work, if a status file could not be written
      */
     public Result run(Listener listener) {
+        if (cluster.settings().timerInterval().isEmpty()) {
+            return runBackup(listener);
+        }
+        Result frequent = runApplications(listener);
+        var calendar = new CalendarRuns(cluster);
+        Instant next = calendar.nextStart();
+        if (next.isAfter(cluster.clock().instant())) {
+            if (frequent.parts.isEmpty()) {
+                listener.onNothingDue(next);
+            }
+            return frequent;
+        }
+        calendar.noteStart();
+        if (listener.detachBackup()) {
+            return frequent;
+        }
+        Result backup = runBackup(listener);
+        var parts = new HashMap<>(frequent.parts);
+        parts.putAll(backup.parts);
+        return new Result(parts, backup.copies, backup.status);
+    }
+
+    private Result runApplications(Listener listener) {
+        var steps = new ApplicationSteps(cluster);
+        if (!steps.mayBeDue()) {
+            return new Result(Map.of(), Map.of(), Optional.empty());
+        }
+        try (var report = new RunReport(cluster, locale)) {
+            tell(listener, Part.APPLICATIONS, runner(report, listener).runIfFree(steps));
+            return report.withoutPing();
+        }
+    }
+
+    /** The run of the calendar, whether or not it is due. Throws as {@link #run}. */
+    public Result runBackup(Listener listener) {
 
         if (cluster.settings().schedule().copyOnly()) {
             // The status document belongs to the machine that makes the backups.
@@ -183,6 +229,7 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
         var files = new ArrayList<>(List.of(
                 RunStatusFile.in(state, name),
                 RunStatusFile.ofVolumes(state, name),
+                RunStatusFile.ofApplications(state, name),
                 RunStatusFile.ofDrills(state, name)));
         cluster.settings().copies().forEach(copy -> files.add(RunStatusFile.ofCopy(state, name, copy.name())));
         for (RunStatusFile file : files) {

@@ -142,17 +142,21 @@ final class VolumeSteps implements PartSteps {
                         run.addedBytes(),
                         "gaps",
                         (long) run.gaps().size()),
-                // The first gap for lack of space is the cause, so that the runner makes room.
-                run.gaps().stream()
-                        .min(Comparator.comparing(gap -> gap.reason().nature() != Nature.REPOSITORY_FULL))
-                        .map(first -> new Problem(
-                                new Problem(ExitCode.FAILED, first.reason()),
-                                ExitCode.INCOMPLETE,
-                                PartMessage.INCOMPLETE_VOLUMES,
-                                run.gaps().size(),
-                                first.name().toString()))
+                firstGap(run)
                         .or(() -> new BackupVolumes(cluster.withAbsoluteHints()).unprotected(backup, run))
                         .or(() -> BackupSteps.held(cluster, repository.get(), name, Hold::isVolume)),
                 warnings);
+    }
+
+    /** The first gap for lack of space is the cause, so that the runner makes room. */
+    static Optional<Problem> firstGap(VolumeRun run) {
+        return run.gaps().stream()
+                .min(Comparator.comparing(gap -> gap.reason().nature() != Nature.REPOSITORY_FULL))
+                .map(first -> new Problem(
+                        new Problem(ExitCode.FAILED, first.reason()),
+                        ExitCode.INCOMPLETE,
+                        PartMessage.INCOMPLETE_VOLUMES,
+                        run.gaps().size(),
+                        first.name().toString()));
     }
 }

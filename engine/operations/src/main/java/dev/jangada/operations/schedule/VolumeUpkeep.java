@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The steps that follow scheduled volume backups: verify a sample, forget, prune.
@@ -43,7 +44,15 @@ record VolumeUpkeep(
                 new Work(Step.VERIFY, schedule.verify()::isDue, this::verify),
                 new Work(
                         Step.FORGET,
-                        new UnlessAppendOnly(policy.isEmpty() ? Due.NEVER : schedule.forget()::isDue, repository),
+                        new UnlessAppendOnly(
+                                policy.isEmpty()
+                                                && !cluster.settings()
+                                                        .volumes()
+                                                        .applications()
+                                                        .hasRetention()
+                                        ? Due.NEVER
+                                        : schedule.forget()::isDue,
+                                repository),
                         () -> forget(policy)),
                 new Work(Step.PRUNE, new UnlessAppendOnly(schedule.prune()::isDue, repository), this::prune));
     }
@@ -82,16 +91,17 @@ record VolumeUpkeep(
 
     private Done forget(RetentionPolicy policy) {
 
-        ForgetBackups.Result result = ForgetBackups.plan(
-                        cluster.withName(Optional.of(name)),
-                        repository.get(),
-                        ForgetBackups.Request.scheduled(policy, ForgetBackups.Scope.ONLY_VOLUMES, Set.of()))
-                .run();
+        ForgetBackups plan = ForgetBackups.plan(
+                cluster.withName(Optional.of(name)),
+                repository.get(),
+                ForgetBackups.Request.scheduled(policy, ForgetBackups.Scope.ONLY_VOLUMES, Set.of()));
+        ForgetBackups.Result result = plan.run();
         return new Done(
                 Map.of("kept", (long) result.volumes().kept().size(), "removed", (long)
                         result.volumes().removed().size()),
                 Optional.empty(),
-                result.warnings());
+                Stream.concat(plan.announced().stream(), result.warnings().stream())
+                        .toList());
     }
 
     private Done prune() {

@@ -3,11 +3,13 @@ package dev.jangada.operations.source;
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
-import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.moment.IntactBase;
 import dev.jangada.backup.moment.Moment;
 import dev.jangada.backup.moment.MomentSource;
 import dev.jangada.backup.read.BackupSource;
+import dev.jangada.backup.verify.LossKind;
+import dev.jangada.backup.verify.OpenDamage;
+import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KindContent;
 import dev.jangada.kube.model.ObjectSource;
@@ -16,10 +18,11 @@ import dev.jangada.kube.storage.EtcdSource;
 import dev.jangada.operations.access.BackupFinder;
 import dev.jangada.operations.access.ClusterAccess;
 import dev.jangada.operations.access.Notices;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.store.Origin;
-import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,8 +32,6 @@ import java.util.function.Supplier;
 
 /** Opens backups as sources; those that are open at the same time share one repository. */
 final class BackupSourceOpener {
-
-    private static final int MAX_NEWER_BACKUPS_READ = 50;
 
     private final ClusterAccess cluster;
     private final BackupFinder finder;
@@ -54,14 +55,14 @@ final class BackupSourceOpener {
     }
 
     ObjectSource open(SourceName.StoredBackup name, Role role) {
-        return leased(
-                (repository, backups) -> atMoment(backups, name, role, moment -> objects(repository, backups, moment))
-                        .orElseGet(() -> stored(repository, backups, name)));
+        return leased((repository, backups) -> atMoment(
+                        backups, name, role, moment -> objects(repository, backups, moment, name.isNewest()))
+                .orElseGet(() -> stored(repository, backups, name)));
     }
 
     private ObjectSource stored(SharedRepository.Lease repository, Backups backups, SourceName.StoredBackup name) {
         Backup backup = find(backups, name);
-        var origin = new ClusterStateSource.Origin(repository.repository(), backup);
+        var origin = new ClusterStateSource.Origin(repository.repository(), backup, name.isNewest());
         OptionalLong revision = name.revision();
         if (revision.isPresent()) {
             return new EtcdFileSource(
@@ -79,7 +80,7 @@ final class BackupSourceOpener {
                 source, Optional.of(origin), new PartialObjectsReport(notices, true), repository::close);
     }
 
-    private ObjectSource objects(SharedRepository.Lease repository, Backups backups, Moment moment) {
+    private ObjectSource objects(SharedRepository.Lease repository, Backups backups, Moment moment, boolean isLatest) {
         Backup backup = moment.base().backup();
         warnIfPartial(backup);
         MomentSource source = IntactBase.read(
@@ -92,7 +93,7 @@ final class BackupSourceOpener {
         return ChosenMoment.of(moment)
                 .label(new BackupObjects(
                         source,
-                        Optional.of(new ClusterStateSource.Origin(repository.repository(), backup)),
+                        Optional.of(new ClusterStateSource.Origin(repository.repository(), backup, isLatest)),
                         new PartialObjectsReport(notices, true),
                         () -> {
                             moment.close();
@@ -149,37 +150,45 @@ final class BackupSourceOpener {
     private Backup find(Backups backups, SourceName.StoredBackup name) {
         Backup backup = finder.findToRead(backups, name.id());
         warnIfPartial(backup);
-        if (name.id().equals(Backups.LATEST)) {
-            suggestNewer(backups, backup);
-        }
-        return backup;
+        return name.equals(SourceName.StoredBackup.LATEST) ? ofSelectedNamespaces(backups, backup) : backup;
     }
 
-    /** Names the newest of the limited backups after {@code latest} that has the namespaces which the user has selected. */
-    private void suggestNewer(Backups backups, Backup latest) {
+    /** The newest objects of some namespaces can be in a backup of only those. */
+    private Backup ofSelectedNamespaces(Backups backups, Backup latest) {
         List<String> namespaces = cluster.overrides().namespaces();
+        List<Backup> newer = NewestData.after(backups, latest).reversed().stream()
+                .filter(Backup::complete)
+                .toList();
         if (namespaces.isEmpty()) {
-            return;
+            newer.stream()
+                    .filter(backup -> backup.holds() == Backup.Holds.PART && !backup.isOfApplication())
+                    .findFirst()
+                    .ifPresent(part -> notices.warn(
+                            SourceWarning.NEWER_BACKUP_OF_NAMESPACES, latest.sourceName(), part.sourceName()));
+            return latest;
         }
-        Instant now = backups.repository().clock().instant();
-        UidTag.withoutOtherClusters(backups.list(Optional.of(latest.cluster()))).reversed().stream()
-                .filter(backup -> backup.complete()
-                        && backup.time().isAfter(latest.time())
-                        && backup.time().isBefore(now))
-                .limit(MAX_NEWER_BACKUPS_READ)
-                .filter(backup -> covers(backups, backup, namespaces))
-                .findFirst()
-                .ifPresent(newer -> notices.warn(
-                        SourceWarning.NEWER_BACKUP_OF_NAMESPACES, String.join(", ", namespaces), newer.sourceName()));
+        var selections = new HashSet<String>();
+        Optional<Backup> found = newer.stream()
+                .filter(backup -> backup.holds() == Backup.Holds.PART && selections.add(backup.part()))
+                .filter(backup -> covers(backups, backup, latest, namespaces))
+                .filter(backup -> !OpenDamage.read(backups.repository()).has(LossKind.BACKUP, backup.id()))
+                .findFirst();
+        found.ifPresent(backup -> notices.announce(new Problem(
+                ExitCode.DONE,
+                SourceMessage.LATEST_OF_NAMESPACES,
+                String.join(", ", namespaces),
+                backup.sourceName(),
+                backup.time())));
+        return found.orElse(latest);
     }
 
-    private static boolean covers(Backups backups, Backup backup, List<String> namespaces) {
+    private static boolean covers(Backups backups, Backup backup, Backup latest, List<String> namespaces) {
         try {
+            Selection whole = backups.manifest(latest).selection();
             Selection has = backups.manifest(backup).selection();
-            return has.withNamespaces(List.of(), List.of())
-                            .withClusterScoped(true)
-                            .isAll()
-                    && namespaces.stream().allMatch(has::wantsNamespace);
+            return has.withNamespaces(List.of(), List.of()).equals(whole.withNamespaces(List.of(), List.of()))
+                    && namespaces.stream()
+                            .allMatch(namespace -> Glob.of(namespace).isLiteral() && has.wantsNamespace(namespace));
         } catch (Problem damaged) {
             // It is no alternative, and must not keep the user from the intact backup.
             return false;

@@ -15,8 +15,15 @@ public interface ClusterStateSource extends ForwardingSource {
      * The backup that the objects come from.
      *
      * @param repository the repository that has it; open as long as the source
+     * @param isLatest whether the user has asked for the newest state, which includes the newest data of each volume
      */
-    record Origin(Repository repository, Backup backup) {}
+    record Origin(Repository repository, Backup backup, boolean isLatest) {
+
+        /** A backup that was named. */
+        public Origin(Repository repository, Backup backup) {
+            this(repository, backup, false);
+        }
+    }
 
     /** Whether there is an object of a kind, so that a comparison need not name kinds without any. */
     boolean hasObjects(GroupKind kind);

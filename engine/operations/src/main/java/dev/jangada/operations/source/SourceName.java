@@ -169,6 +169,12 @@ public sealed interface SourceName {
 
         public static final StoredBackup LATEST = new StoredBackup(Backups.LATEST);
 
+        /** Whether it asks for the newest state, and not for a certain backup or time. */
+        public boolean isNewest() {
+            return (id.isEmpty() || id.equals(Backups.LATEST))
+                    && at.stream().allMatch(PointInTime.Now.class::isInstance);
+        }
+
         private static final String PREFIX = "backup:";
 
         /** The objects as a backup has them. */

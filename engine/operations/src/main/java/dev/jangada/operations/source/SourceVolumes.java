@@ -4,6 +4,7 @@ import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.moment.Moment;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.filetree.ExcludedPaths;
@@ -56,7 +57,7 @@ import java.util.stream.Stream;
  * @param cluster the name of the source's cluster; empty if the repository has no backups
  * @param catalog all volume backups of the source's cluster
  * @param asOf which of them belong to the source
- * @param base for a moment, the backup before it. Its data is used for a volume that had none by then
+ * @param base for a moment, the backup before it. Its data is used for a volume that had none by then. With newer data than the objects, their backup
  */
 public record SourceVolumes(
         Repository repository,
@@ -72,10 +73,31 @@ public record SourceVolumes(
                 .flatMap(ClusterStateSource::origin)
                 .map(origin -> of(
                         origin.repository(),
-                        Optional.of(origin.backup().cluster()),
+                        origin.backup(),
                         ChosenMoment.of(source)
                                 .map(SourceVolumes::asOf)
-                                .orElseGet(() -> new AsOf.OfBackup(origin.backup()))));
+                                .orElseGet(() -> new AsOf.OfBackup(origin.backup())),
+                        origin.isLatest()));
+    }
+
+    /** @param isLatest whether the user has asked for the newest state, so that newer data than that of the source counts */
+    private static SourceVolumes of(Repository repository, Backup backup, AsOf asOf, boolean isLatest) {
+        Backup last = isLatest ? NewestData.lastBackup(repository, backup) : backup;
+        return !isLatest || asOf.equals(new AsOf.OfBackup(last))
+                ? of(repository, Optional.of(backup.cluster()), asOf)
+                : withDataOf(repository, backup, last);
+    }
+
+    /** The data of a later backup than that of the objects. */
+    public static SourceVolumes withDataOf(Repository repository, Backup objects, Backup last) {
+        SourceVolumes found = of(repository, Optional.of(objects.cluster()), new AsOf.OfBackup(last));
+        return new SourceVolumes(
+                repository,
+                found.store,
+                found.cluster,
+                NewestData.withoutBrokenSets(found.catalog, found.store, objects, last),
+                found.asOf,
+                Optional.of(objects));
     }
 
     /** Without recorded changes, the newest moment is a backup. */
@@ -87,7 +109,7 @@ public record SourceVolumes(
     }
 
     /**
-     * The data for the name of a source, without opening its objects. {@code latest} is the same backup as for objects, and a time needs no
+     * The data for the name of a source, without opening its objects. {@code latest} has the newest data of each volume, and a time needs no
      * recorded changes. Warns about damaged snapshot documents.
      *
      * @throws Problem if the source is not a backup, or does not exist
@@ -102,18 +124,16 @@ public record SourceVolumes(
         if (isAny && at instanceof PointInTime.Time(Instant time)) {
             found = of(repository, finder.clusterIn(backups), new AsOf.Time(time));
         } else {
-            found = moments.find(backups, name)
+            // The newest data does not depend on recorded changes, which a cluster without access to etcd lacks.
+            found = (name.isNewest() ? Optional.<Moment>empty() : moments.find(backups, name))
                     .map(moment -> {
                         try (moment) {
-                            return of(
-                                    repository,
-                                    Optional.of(moment.base().backup().cluster()),
-                                    asOf(ChosenMoment.of(moment)));
+                            return of(repository, moment.base().backup(), asOf(ChosenMoment.of(moment)), false);
                         }
                     })
                     .orElseGet(() -> {
-                        Backup backup = finder.find(backups, name.id(), false);
-                        return of(repository, Optional.of(backup.cluster()), new AsOf.OfBackup(backup));
+                        Backup backup = finder.find(backups, isAny ? Backups.LATEST : name.id(), false);
+                        return of(repository, backup, new AsOf.OfBackup(backup), name.isNewest());
                     });
         }
         found.catalog().damaged().forEach(finder.user().notices()::warn);
@@ -144,7 +164,9 @@ public record SourceVolumes(
         List<Backup> all = new Backups(repository).list(cluster);
         List<Backup> own = UidTag.withoutOtherClusters(all);
         Optional<Backup> base = asOf instanceof AsOf.Time(Instant time)
-                ? own.stream().filter(backup -> !backup.time().isAfter(time)).max(Comparator.comparing(Backup::time))
+                ? own.stream()
+                        .filter(backup -> !backup.time().isAfter(time) && !backup.isOfApplication())
+                        .max(Comparator.comparing(Backup::time))
                 : Optional.empty();
         // Earlier releases also read the volumes of an unconfirmed cluster. Only their own backup uses them.
         var others = new HashSet<>(all);
@@ -286,20 +308,25 @@ public record SourceVolumes(
         return flaws;
     }
 
-    /** What is known against the backup of this source, if it has one. */
-    public Optional<KnownFailures> failures() {
-        return (asOf instanceof AsOf.OfBackup(Backup backup) ? Optional.of(backup) : base)
-                .map(backup -> new KnownFailures(repository, backup));
+    /** The backup of the objects, or the one before a moment. */
+    public Optional<Backup> backup() {
+        return base.or(() -> asOf instanceof AsOf.OfBackup(Backup backup) ? Optional.of(backup) : Optional.empty());
     }
 
-    /** Says once for all volumes that their data is newer than the moment, or that the user may expect newer data. */
+    /** What is known against the backup of this source, if it has one. */
+    public Optional<KnownFailures> failures() {
+        return backup().map(backup -> new KnownFailures(repository, backup));
+    }
+
+    /** Says once for all volumes that their data is newer than the moment, or that newer data was still being read. */
     private List<Problem> aboutTime(Collection<VolumeBackup> volumes) {
         List<VolumeBackup> late = volumes.stream()
                 .filter(volume -> !asOf.admits(volume) && base.isPresent())
                 .toList();
         Map<VolumeName, VolumeBackup> used = all();
-        Map<VolumeName, VolumeBackup> expected =
-                catalog.find(base.<AsOf>map(AsOf.OfBackup::new).orElseGet(AsOf.Newest::new));
+        Map<VolumeName, VolumeBackup> expected = base.<Map<VolumeName, VolumeBackup>>map(
+                        backup -> catalog.find(new AsOf.OfBackup(backup)))
+                .orElse(Map.of());
         List<VolumeBackup> newer = volumes.stream()
                 .filter(volume -> volume.equals(used.get(volume.name())))
                 .flatMap(volume -> Stream.ofNullable(expected.get(volume.name()))
@@ -309,10 +336,8 @@ public record SourceVolumes(
         if (!late.isEmpty()) {
             warnings.add(aboutTime(SourceMessage.VOLUME_DATA_AFTER_MOMENT, late));
         }
-        if (!newer.isEmpty() && (base.isPresent() || isLatest())) {
-            warnings.add(aboutTime(
-                    base.isPresent() ? SourceMessage.VOLUME_DATA_WAS_BEING_READ : SourceMessage.NEWER_VOLUME_DATA,
-                    newer));
+        if (!newer.isEmpty()) {
+            warnings.add(aboutTime(SourceMessage.VOLUME_DATA_WAS_BEING_READ, newer));
         }
         return warnings;
     }
@@ -326,15 +351,6 @@ public record SourceVolumes(
                 first.time().truncatedTo(ChronoUnit.SECONDS),
                 sourceOf(first).toString(),
                 volumes.size() - 1);
-    }
-
-    private boolean isLatest() {
-        try {
-            return asOf instanceof AsOf.OfBackup(Backup backup)
-                    && new Backups(repository).find(Backups.LATEST, cluster).equals(backup);
-        } catch (Problem noCompleteBackup) {
-            return false;
-        }
     }
 
     private LocalizedMessage lastConsistent(VolumeBackup live, OpenDamage known) {
@@ -479,6 +495,7 @@ public record SourceVolumes(
     /** The newest run that is not later than the source, which tells what is missing. */
     public Optional<VolumeRun> run() {
         return store.runs().list(cluster).reversed().stream()
+                .filter(run -> run.application().isEmpty())
                 .filter(run -> switch (asOf) {
                     case AsOf.Newest _ -> true;
                     case AsOf.OfBackup(Backup backup) ->

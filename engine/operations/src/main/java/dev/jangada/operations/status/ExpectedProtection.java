@@ -1,6 +1,10 @@
 package dev.jangada.operations.status;
 
+import dev.jangada.backup.evidence.Evidence;
+import dev.jangada.backup.evidence.EvidenceIndex;
+import dev.jangada.backup.evidence.EvidenceStore;
 import dev.jangada.backup.format.AgeLimit;
+import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.schedule.CopyStateFile;
 import dev.jangada.backup.schedule.RunStatusFile;
@@ -15,6 +19,7 @@ import dev.jangada.backup.status.StatusRequest.BackupsReader;
 import dev.jangada.backup.status.VolumeStatus;
 import dev.jangada.notify.outbox.Outbox;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.ConfiguredRules;
 import dev.jangada.operations.access.FleetMember;
 import dev.jangada.operations.backup.running.PendingHooks;
 import dev.jangada.operations.fleet.document.StatusDocument;
@@ -28,6 +33,8 @@ import dev.jangada.repository.format.Snapshot;
 import dev.jangada.settings.Settings;
 import dev.jangada.settings.VolumeSettings;
 import dev.jangada.volumes.maintenance.VolumeStatusReader;
+import dev.jangada.volumes.schedule.VolumeRules;
+import dev.jangada.volumes.store.VolumeRun;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
@@ -41,7 +48,9 @@ import java.util.function.Consumer;
 /**
  * What the settings and the state of this machine say about the protection of a cluster. A status compares the repository with it.
  */
-final class ExpectedProtection {
+public final class ExpectedProtection {
+    private static final Duration INTERVAL_GRACE = Duration.ofMinutes(10);
+
     private final Cluster cluster;
     private final String name;
     private final Clock clock;
@@ -50,7 +59,7 @@ final class ExpectedProtection {
     private volatile Optional<SchedulePause> pause;
 
     /** @param name the name that the cluster's backups have */
-    ExpectedProtection(Cluster cluster, String name, Clock clock) {
+    public ExpectedProtection(Cluster cluster, String name, Clock clock) {
         this.cluster = cluster;
         this.name = name;
         this.clock = clock;
@@ -129,14 +138,48 @@ final class ExpectedProtection {
         }
     }
 
-    /** Adds to a reader what the settings expect of volumes, drills and locks. */
-    BackupsReader reader(BackupsReader backups) {
+    /** The state of the volume backups alone. */
+    public Optional<VolumeStatus> volumes(Repository repository) {
+        Map<Id, Snapshot> snapshots = repository.snapshots().all((_, _) -> {});
+        TrustedTime time = TrustedTime.at(clock.instant());
+        return volumeReader()
+                .of(
+                        repository,
+                        snapshots,
+                        time,
+                        new EvidenceIndex(EvidenceStore.list(snapshots, Optional.of(name)), time)
+                                .last(Evidence.Kind.VOLUMES, name));
+    }
+
+    private VolumeStatus.Reader volumeReader() {
         VolumeSettings volumes = cluster.settings().volumes();
         // The age of a run counts from its start, so the limit includes the time that the next one may take.
         Optional<AgeLimit> maxAge = volumes.every()
                 .every()
                 .filter(_ -> volumes.enabled())
                 .map(every -> maxAge().after(every).plus(volumes.timeout()));
+        return new VolumeStatusReader(name, maxAge, this::limitOf);
+    }
+
+    private Optional<AgeLimit> limitOf(VolumeRun.Interval interval) {
+        Settings settings = cluster.settings();
+        VolumeRules rules = ConfiguredRules.of(settings);
+        Duration every = interval.every();
+        if (!settings.volumes().enabled() || !rules.permits(every)) {
+            return Optional.empty();
+        }
+        if (!rules.isFrequent(every)) {
+            return Optional.of(maxAge().after(every).plus(settings.volumes().timeout()));
+        }
+        // The age counts from the start of one backup to the end of the next.
+        var usual = AgeLimit.fixed(every.plus(settings.timerInterval().orElse(Duration.ZERO))
+                .plus(interval.took().multipliedBy(2))
+                .plus(INTERVAL_GRACE));
+        return Optional.of(pause.map(last -> last.extend(usual)).orElse(usual));
+    }
+
+    /** Adds to a reader what the settings expect of volumes, drills and locks. */
+    BackupsReader reader(BackupsReader backups) {
         return new BackupsReader() {
             @Override
             public void read(Consumer<Repository> reader) {
@@ -145,7 +188,7 @@ final class ExpectedProtection {
 
             @Override
             public VolumeStatus.Reader volumes() {
-                return new VolumeStatusReader(name, maxAge);
+                return volumeReader();
             }
 
             @Override

@@ -95,7 +95,9 @@ final class StatusRequestBuilder {
     /** Only scheduled runs report to the overview of a fleet, so after a manual backup the cluster would stay critical there. */
     private String suggestion(String... words) {
         return cluster.member().isPresent() && List.of(words).equals(List.of("jangada", "backup", "create"))
-                ? cluster.hints().command("jangada", "schedule", "run")
+                ? cluster.settings().timerInterval().isPresent()
+                        ? cluster.hints().command("jangada", "schedule", "run", "--backup")
+                        : cluster.hints().command("jangada", "schedule", "run")
                 : cluster.hints().command(words);
     }
 }

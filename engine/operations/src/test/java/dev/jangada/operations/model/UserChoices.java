@@ -29,6 +29,9 @@ final class UserChoices {
 
     boolean copyOnly;
 
+    /** The items of {@code applications}. */
+    String applications = "";
+
     /** The items of {@code copies}. */
     Supplier<String> copies = () -> "";
 
@@ -67,6 +70,9 @@ final class UserChoices {
                         copyOnly));
         hosts.forEach(host ->
                 yaml.append("  - {name: %1$s, address: %1$s.invalid, roles: [control-plane]}\n".formatted(host)));
+        if (!applications.isEmpty()) {
+            yaml.append("applications: [").append(applications).append("]\n");
+        }
         return yaml.append("copies: [").append(copies.get()).append("]\n").toString();
     }
 

@@ -29,10 +29,11 @@ public interface SourceFiles {
     /**
      * The volumes of a source; empty if it is no backup.
      *
+     * @param dataOf see {@link dev.jangada.recovery.volumes.PlannedVolume}
      * @param hosts the hosts of the cluster's nodes
      * @throws dev.jangada.problem.Problem if they cannot be read
      */
-    default Optional<VolumeData> volumes(String source, HostConnections hosts) {
+    default Optional<VolumeData> volumes(String source, String dataOf, HostConnections hosts) {
         return Optional.empty();
     }
 

@@ -14,6 +14,7 @@ import dev.jangada.recovery.proof.Check;
 import dev.jangada.recovery.proof.EqualData;
 import dev.jangada.recovery.proof.Leases.Renewal;
 import dev.jangada.recovery.proof.VolumeChecks;
+import dev.jangada.recovery.volumes.PlannedVolume;
 import dev.jangada.recovery.volumes.RecoveredData;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,7 @@ public record RecoveryReport(
         if (StepType.concernsVolumes(plan)) {
             try {
                 recovered = context.sources()
-                        .volumes(plan.source().orElseThrow(), context.hosts())
+                        .volumes(plan.source().orElseThrow(), PlannedVolume.dataOf(plan.volumes()), context.hosts())
                         .map(data -> data.describe(RestoreVolumes.outcomes(context)));
                 recovered.map(VolumeChecks::of).ifPresent(checks::addAll);
             } catch (Problem problem) {

@@ -21,6 +21,7 @@ import dev.jangada.recovery.proof.Waiting;
 import dev.jangada.recovery.service.EtcdService;
 import dev.jangada.recovery.service.StartupWatch;
 import dev.jangada.recovery.source.SourceFiles;
+import dev.jangada.recovery.volumes.PlannedVolume;
 import dev.jangada.recovery.volumes.VolumeAction;
 import dev.jangada.recovery.volumes.VolumeData;
 import java.io.IOException;
@@ -97,7 +98,8 @@ record StepContext(
     }
 
     VolumeData volumeData() {
-        return sources.volumes(plan.source().orElseThrow(), hosts).orElseThrow();
+        return sources.volumes(plan.source().orElseThrow(), PlannedVolume.dataOf(plan.volumes()), hosts)
+                .orElseThrow();
     }
 
     ClusterPki pki() {

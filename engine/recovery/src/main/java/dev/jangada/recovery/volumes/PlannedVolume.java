@@ -10,12 +10,23 @@ import java.util.List;
  *
  * @param pvc {@code NAMESPACE/NAME}
  * @param host empty if its node is unknown, or has no host
+ * @param dataOf the ID of a later backup than the source, whose volume data is restored; empty for the source
  */
-public record PlannedVolume(String pvc, String host, VolumeAction action) {
+public record PlannedVolume(String pvc, String host, VolumeAction action, String dataOf) {
+
+    /** A volume that gets the data of the source. */
+    public PlannedVolume(String pvc, String host, VolumeAction action) {
+        this(pvc, host, action, "");
+    }
+
+    /** The {@code dataOf} that the volumes of a plan share. */
+    public static String dataOf(List<PlannedVolume> volumes) {
+        return volumes.isEmpty() ? "" : volumes.getFirst().dataOf;
+    }
 
     /** The same volume with another action. */
     public PlannedVolume with(VolumeAction other) {
-        return new PlannedVolume(pvc, host, other);
+        return new PlannedVolume(pvc, host, other, dataOf);
     }
 
     /** Adds volumes to a plan, grouped by host and action, because the whole plan is one argument of a command. */
@@ -27,6 +38,7 @@ public record PlannedVolume(String pvc, String host, VolumeAction action) {
                             _ -> array.addObject()
                                     .put("host", volume.host)
                                     .put("action", volume.action.code())
+                                    .put("dataOf", volume.dataOf)
                                     .putArray("pvcs"))
                     .add(volume.pvc);
         }
@@ -44,7 +56,8 @@ public record PlannedVolume(String pvc, String host, VolumeAction action) {
                         .map(pvc -> new PlannedVolume(
                                 pvc.asText(),
                                 group.path("host").asText(),
-                                VolumeAction.of(group.path("action").asText()))))
+                                VolumeAction.of(group.path("action").asText()),
+                                group.path("dataOf").asText())))
                 .toList();
     }
 }

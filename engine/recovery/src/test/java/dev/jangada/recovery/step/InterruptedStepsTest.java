@@ -145,7 +145,7 @@ class InterruptedStepsTest {
 
     private record NoFiles(FakeVolumeData data) implements SourceFiles {
         @Override
-        public Optional<VolumeData> volumes(String source, HostConnections hosts) {
+        public Optional<VolumeData> volumes(String source, String dataOf, HostConnections hosts) {
             return Optional.of(data);
         }
 

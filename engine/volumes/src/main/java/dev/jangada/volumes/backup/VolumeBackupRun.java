@@ -22,6 +22,8 @@ import dev.jangada.volumes.plan.VolumePlan;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
 import dev.jangada.volumes.plan.VolumePlan.Dump;
 import dev.jangada.volumes.plan.VolumePlanner;
+import dev.jangada.volumes.schedule.Timetable;
+import dev.jangada.volumes.schedule.VolumeRules;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
@@ -31,6 +33,7 @@ import dev.jangada.volumes.store.VolumeRun.Missing;
 import dev.jangada.volumes.store.VolumeRun.Stored;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
+import dev.jangada.volumes.store.VolumeSummary;
 import dev.jangada.volumes.store.VolumeWriter;
 import dev.jangada.volumes.store.VolumeWriters;
 import java.nio.file.Path;
@@ -57,7 +60,7 @@ public final class VolumeBackupRun {
     private static final int MAX_PARALLEL_DUMPS = 4;
 
     /**
-     * What to back up. The caller ensures that only one run of a cluster uses the state folder at a time.
+     * What to back up. The caller ensures that only one run of a cluster uses the state folder at a time, beside one of the frequent volumes.
      *
      * @param isLimited whether the backup has a selection of its own
      * @param stateFolder for the journals of temporary objects and post hooks
@@ -71,7 +74,9 @@ public final class VolumeBackupRun {
             Transfer transfer,
             Path stateFolder,
             Duration timeout,
-            Optional<ImageCapture.Request> images) {}
+            Optional<ImageCapture.Request> images,
+            VolumeRules rules,
+            Timetable.Turn turn) {}
 
     private final RunContext run;
 
@@ -90,6 +95,11 @@ public final class VolumeBackupRun {
         this.run = run;
     }
 
+    /** The name of the lock and the hook journal of a cluster's frequent volumes, which are backed up while its other volumes are. */
+    public static String frequentLane(String cluster) {
+        return cluster + "/applications";
+    }
+
     /** The directory with the post hooks of a cluster that have yet to run. */
     public static Path hookJournal(Path stateFolder, String cluster) {
         return stateFolder.resolve("hooks").resolve(UnitFiles.name(cluster));
@@ -104,23 +114,29 @@ public final class VolumeBackupRun {
             VolumeApi api, NodeHosts hosts, VolumeStore store, Request request, VolumeListener listener) {
         Instant started = store.clock().instant();
         VolumeOptions options = request.options();
+        String cluster = request.origin().cluster();
         Consumer<Problem> warn = problem -> listener.warn(problem.localized());
         var hooks = new BackupHooks(
                 api.live(),
                 options.hooks(),
-                hookJournal(request.stateFolder(), request.origin().cluster()),
+                hookJournal(
+                        request.stateFolder(),
+                        request.turn() == Timetable.Turn.FREQUENT ? frequentLane(cluster) : cluster),
                 node -> hosts.connect(node).root());
         hooks.finishPending(listener::warn);
         int leftovers = Leftovers.remove(api, request.stateFolder(), options.backup(), warn);
         if (leftovers > 0) {
             listener.warn(LocalizedMessage.of(VolumeBackupWarning.LEFTOVERS_DELETED, leftovers));
         }
-        VolumePlan plan = VolumePlanner.plan(api, hosts, options);
+        VolumePlan all = VolumePlanner.plan(api, hosts, options);
+        VolumeCatalog catalog = store.catalog(Optional.of(cluster));
+        Timetable timetable = Timetable.of(api, request.rules(), all);
+        Map<VolumeName, VolumeSummary> newest = Timetable.newest(catalog, started);
+        VolumePlan plan = timetable.select(all, request.turn(), newest, started);
         listener.planned(
                 plan.copies().size() + plan.dumps().size() + (request.images().isPresent() ? 1 : 0));
-        VolumeCatalog catalog = store.catalog(Optional.of(request.origin().cluster()));
         try (var temporary = new TemporaryObjects(api, request.stateFolder(), warn);
-                VolumeWriters writers = store.writers()) {
+                VolumeWriters writers = store.writers(timetable::retention)) {
             var backups = new VolumeBackupRun(
                     new RunContext(
                             api,
@@ -152,7 +168,8 @@ public final class VolumeBackupRun {
                     plan.notCovered(),
                     /* failure= */ Optional.empty(),
                     /* removed= */ List.of(),
-                    hosts.fallback().map(Remark::of));
+                    hosts.fallback().map(Remark::of),
+                    timetable.intervals(newest, backups.stored.values()));
         }
     }
 

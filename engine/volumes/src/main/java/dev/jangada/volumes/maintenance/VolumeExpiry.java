@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -63,8 +64,7 @@ record VolumeExpiry(
      *
      * @param staying the backups that are kept
      */
-    KeepList keepList(RetentionPolicy policy, List<Backup> staying) {
-        ClockDoubt clock = ClockDoubt.of(staying);
+    KeepList keepList(RetentionPolicy policy, List<Backup> staying, ClockDoubt clock) {
         Predicate<VolumeBackup> isPartial = partial();
         var holds = new VolumeHolds(volumes, runs);
         Set<VolumeName> expired = policy.isEmpty() ? Set.of() : expired(policy, clock);
@@ -177,13 +177,32 @@ record VolumeExpiry(
         return entries;
     }
 
+    /** In a copy, what a policy keeps of one volume if later backups count by their arrival. The backups of the cluster have that guard themselves. */
+    List<Entry> byArrival(RetentionPolicy policy, KeepList others, Map<Id, Instant> savedAt) {
+        Map<String, Instant> arrivals = volumes.stream()
+                .filter(volume -> !volume.original().equals(volume.id()) && savedAt.containsKey(volume.id()))
+                .collect(Collectors.toMap(
+                        volume -> volume.id().toString(), volume -> Objects.requireNonNull(savedAt.get(volume.id()))));
+        Set<VolumeName> kept = volumes.stream()
+                .filter(volume -> others.keeps(volume.id().toString()))
+                .map(VolumeBackup::name)
+                .collect(Collectors.toSet());
+        return histories(volume -> kept.contains(volume.name())).stream()
+                .map(history ->
+                        history.stream().map(volume -> candidate(volume, true)).toList())
+                .map(candidates -> new Retention(candidates, List.of(), Retention.DEFAULT_EVIDENCE_KEPT, time))
+                .flatMap(retention -> retention.byArrival(policy, others, arrivals).stream())
+                .toList();
+    }
+
+    /** The clock of a manual run is not compared with any other, so only the date of a stored run proves that time has passed. */
+    Instant provenTime(ClockDoubt clock) {
+        return clock.certainly(Collections.min(List.of(
+                time.clock(), runs.isEmpty() ? time.clock() : runs.getLast().time())));
+    }
+
     private List<Entry> undoCopies(ClockDoubt clock) {
-        // The clock of a manual run is not compared with any other, so only the date of a stored run proves that time
-        // has passed.
-        Instant since = clock.certainly(Collections.min(List.of(
-                        time.clock(),
-                        runs.isEmpty() ? time.clock() : runs.getLast().time())))
-                .minus(MIN_KEPT);
+        Instant since = provenTime(clock).minus(MIN_KEPT);
         return each(volumes, volume -> volume.isUndoCopy() && volume.time().isAfter(since), Volume.UNDO);
     }
 

@@ -7,19 +7,23 @@ import dev.jangada.backup.holds.ClockDoubt;
 import dev.jangada.backup.retention.KeepList;
 import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.RetentionPolicy;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.documents.BackendErrors;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.maintenance.VolumeHistory.VolumeKey;
+import dev.jangada.volumes.schedule.RuleMessage;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.Origin;
+import dev.jangada.volumes.store.OwnRetention;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
 import dev.jangada.volumes.store.VolumeSummary;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,8 +31,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -36,7 +42,8 @@ import java.util.stream.Collectors;
  * Plans which volume backups and run records of one cluster are removed. Their data stays until the volume repository is pruned.
  *
  * @param staying the backups of the cluster that are kept
- * @param needed what those backups and the recorded moments restore; it stays unless a user names it
+ * @param needed what those backups and the recorded moments restore
+ * @param lasting the same without the backups of applications; it stays unless a user names it, or the volume has rules of its own
  * @param uses the unfinished operations that read from the backups of the cluster
  * @param recordedUntil the last recorded moment, if there is one
  */
@@ -44,13 +51,87 @@ public record VolumeForgetter(
         VolumeHistory history,
         List<Backup> staying,
         VolumeNeeds needed,
+        VolumeNeeds lasting,
+        OwnRules own,
         List<SourceUse> uses,
         Optional<Instant> recordedUntil,
         TrustedTime time) {
+
+    /** After this long, a run that has stored no record was killed. */
+    private static final Duration MAX_RUN_TIME = Duration.ofDays(2);
     /** Plans the removal of what a retention policy does not keep. */
     public VolumeRemoval plan(RetentionPolicy policy) {
-        KeepList list = keepList(policy);
+        KeepList list = keepList(policy, staying, provenTime());
         return removing(volume -> !list.keeps(volume.id().toString()), list);
+    }
+
+    /** The backups of applications of which no rule keeps any volume data. They go before that data. */
+    public Set<Id> withoutData(RetentionPolicy policy) {
+        KeepList list = keepList(policy, regular(staying), provenTime());
+        Set<Optional<Id>> withData = history.volumes().stream()
+                .filter(volume -> list.keeps(volume.id().toString()))
+                .map(volume -> volume.origin().backup())
+                .collect(Collectors.toSet());
+        Instant longAgo = provenTime().minus(MAX_RUN_TIME);
+        return staying.stream()
+                .filter(backup -> backup.isOfApplication() && !withData.contains(Optional.of(backup.original())))
+                .filter(backup -> backup.time().isBefore(longAgo)
+                        || VolumeRuns.of(history.runs(), backup).isPresent())
+                .map(Backup::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** For each volume whose changed rules have not removed anything yet, says what they will remove. */
+    public List<Problem> announce(RetentionPolicy policy) {
+        Instant now = provenTime();
+        var pending = new TreeMap<>(ownRetention());
+        pending.values().removeIf(rules -> rules.former().isEmpty() || !now.isBefore(rules.graceEnd()));
+        if (pending.isEmpty()) {
+            return List.of();
+        }
+        KeepList today = keepList(policy, regular(staying), now);
+        KeepList later = keepList(policy, regular(staying), Instant.MAX);
+        var notes = new ArrayList<Problem>();
+        pending.forEach((name, rules) -> {
+            List<Instant> leaving = history.volumes().stream()
+                    .filter(volume -> volume.name().equals(name)
+                            && today.keeps(volume.id().toString())
+                            && !later.keeps(volume.id().toString()))
+                    .map(VolumeBackup::time)
+                    .toList();
+            if (!leaving.isEmpty()) {
+                notes.add(new Problem(
+                        ExitCode.DONE,
+                        RuleMessage.RETENTION_CHANGES,
+                        name.toString(),
+                        rules.graceEnd(),
+                        leaving.size(),
+                        leaving.getFirst(),
+                        leaving.getLast()));
+            }
+        });
+        return notes;
+    }
+
+    /** The backup of an application does not keep the data of other volumes, nor its own unless it is pinned. */
+    private List<Backup> regular(List<Backup> some) {
+        return some.stream()
+                .filter(backup -> !backup.isOfApplication() || own.binding().contains(backup))
+                .toList();
+    }
+
+    private Instant provenTime() {
+        return expiry().provenTime(ClockDoubt.of(staying));
+    }
+
+    /** What the backup of each volume that was written last stores. */
+    private Map<VolumeName, OwnRetention> ownRetention() {
+        var found = new HashMap<VolumeName, OwnRetention>();
+        history.volumes().stream()
+                .filter(volume -> !volume.isUndoCopy())
+                .sorted(VolumeBackup.WRITING_ORDER)
+                .forEach(volume -> found.put(volume.name(), OwnRetention.of(volume)));
+        return found;
     }
 
     /**
@@ -59,7 +140,9 @@ public record VolumeForgetter(
      * @param evenTheLast whether the reasons that refuse a removal by ID are ignored
      */
     public VolumeRemoval plan(Collection<Backup> leaving, Collection<VolumeBackup> named, boolean evenTheLast) {
-        KeepList list = evenTheLast ? new KeepList(restored()) : keepList(RetentionPolicy.NONE);
+        KeepList list = evenTheLast
+                ? new KeepList(restored(needed, _ -> true))
+                : keepList(RetentionPolicy.NONE, staying, Instant.MIN).with(restored(needed, _ -> true));
         Set<String> namedIds =
                 named.stream().map(volume -> volume.id().toString()).collect(Collectors.toSet());
         var sparing = new KeepList(list.entries().stream()
@@ -72,11 +155,47 @@ public record VolumeForgetter(
                 sparing);
     }
 
-    private KeepList keepList(RetentionPolicy policy) {
-        List<KeepList.Entry> forNext = history.lastingNeeds(new AsOf.Newest(), new AsOf.Newest()).volumes().stream()
-                .map(volume -> VolumeExpiry.entry(volume, KeepReason.Volume.FOR_NEXT_BACKUP, false))
+    /**
+     * Applies the rules of the cluster and those of single volumes.
+     *
+     * @param backups those whose own volume data stays
+     * @param now decides whether changed rules count yet
+     */
+    private KeepList keepList(RetentionPolicy policy, List<Backup> backups, Instant now) {
+        var byPolicy = new HashMap<Optional<RetentionPolicy>, Set<VolumeName>>();
+        ownRetention()
+                .forEach((name, rules) -> rules.policies(now, own.isPermitted())
+                        .forEach(each -> byPolicy.computeIfAbsent(each, _ -> new HashSet<>())
+                                .add(name)));
+        Set<VolumeName> ofCluster = Objects.requireNonNullElse(byPolicy.remove(Optional.empty()), Set.of());
+        Set<VolumeName> onlyOwn = byPolicy.values().stream()
+                .flatMap(Set::stream)
+                .filter(name -> !ofCluster.contains(name))
+                .collect(Collectors.toSet());
+        Set<Optional<Id>> ofApplications = history.runs().stream()
+                .filter(run -> run.application().isPresent())
+                .map(run -> run.origin().backup())
+                .collect(Collectors.toSet());
+        KeepList list = expiry(name -> !onlyOwn.contains(name), backups)
+                .keepList(policy, regular(backups), ClockDoubt.of(staying))
+                // Recorded moments would otherwise keep every backup of a short interval.
+                .with(restored(
+                        lasting,
+                        volume -> !onlyOwn.contains(volume.name())
+                                && !ofApplications.contains(volume.origin().backup())));
+        List<Backup> binding = backups.stream()
+                .filter(backup -> backup.isOfApplication() || own.binding().contains(backup))
                 .toList();
-        KeepList list = expiry().keepList(policy, staying).with(restored()).with(forNext);
+        for (var each : byPolicy.entrySet()) {
+            RetentionPolicy rules = each.getKey().orElseThrow();
+            VolumeExpiry expiry = expiry(each.getValue()::contains, binding);
+            KeepList kept = expiry.keepList(rules, regular(binding), ClockDoubt.of(staying));
+            list = list.with(kept.entries()).with(expiry.byArrival(rules, kept, own.savedAt()));
+        }
+        list = list.with(history.lastingNeeds(new AsOf.Newest(), new AsOf.Newest()).volumes().stream()
+                .map(volume -> VolumeExpiry.entry(volume, KeepReason.Volume.FOR_NEXT_BACKUP, false))
+                .toList());
+        list = byPolicy.isEmpty() ? list : list.with(expiry().dumps(list));
         list = list.with(inUse());
         return list.with(expiry().confirmedImages(list));
     }
@@ -102,15 +221,27 @@ public record VolumeForgetter(
         return entries;
     }
 
-    private List<KeepList.Entry> restored() {
-        return needed.volumes().stream()
+    private static List<KeepList.Entry> restored(VolumeNeeds needs, Predicate<VolumeBackup> counts) {
+        return needs.volumes().stream()
+                .filter(counts)
                 .map(volume -> VolumeExpiry.entry(volume, KeepReason.Volume.RESTORED, false))
                 .toList();
     }
 
     private VolumeExpiry expiry() {
+        return expiry(_ -> true, staying);
+    }
+
+    private VolumeExpiry expiry(Predicate<VolumeName> names, List<Backup> backups) {
         return new VolumeExpiry(
-                history.volumes(), history.runs(), history::read, stayingIds(), time, history::isDamaged);
+                history.volumes().stream()
+                        .filter(volume -> names.test(volume.name()))
+                        .toList(),
+                history.runs(),
+                history::read,
+                backups.stream().map(Backup::original).collect(Collectors.toSet()),
+                time,
+                history::isDamaged);
     }
 
     private Set<Id> stayingIds() {
@@ -124,7 +255,7 @@ public record VolumeForgetter(
         List<VolumeBackup> removed = volumes.getOrDefault(true, List.of());
         var neededRuns = new HashSet<>(needed.runs());
         List<VolumeRuns.Entry> removedRuns = expiry().unusedRuns(kept).stream()
-                .filter(run -> !neededRuns.contains(run))
+                .filter(run -> !neededRuns.contains(run) || run.application().isPresent())
                 .toList();
         return new VolumeRemoval(
                 kept, removed, removedRuns, shortened(kept, removed, Set.copyOf(removedRuns)), reasons);

@@ -18,6 +18,7 @@ import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,15 @@ import java.util.TreeMap;
  *
  * @param maxAge the maximum age of the newest run; empty if no volume backups are scheduled
  */
-public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) implements VolumeStatus.Reader {
+public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge, IntervalLimits intervalLimits)
+        implements VolumeStatus.Reader {
+
+    /** Says when a volume has missed its interval. */
+    @FunctionalInterface
+    public interface IntervalLimits {
+        /** Empty if the settings no longer promise that interval. */
+        Optional<AgeLimit> of(VolumeRun.Interval interval);
+    }
 
     @Override
     public Optional<VolumeStatus> of(
@@ -56,9 +65,12 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
         var stored = new HashSet<String>();
         var unprotected = new TreeMap<String, Optional<LocalizedMessage>>();
         var apart = new TreeMap<String, LocalizedMessage>();
+        var current = new CurrentRuns(new VolumeStore(repository).runs());
         try {
-            for (VolumeRuns.Entry entry : entries.subList(first, entries.size())) {
-                VolumeRun run = new VolumeStore(repository).runs().read(entry);
+            for (Map.Entry<VolumeRuns.Entry, VolumeRun> each :
+                    current.read(entries, first).entrySet()) {
+                VolumeRuns.Entry entry = each.getKey();
+                VolumeRun run = each.getValue();
                 run.stored()
                         .forEach(volume -> gaps.remove(volume.summary().name().toString()));
                 run.gaps()
@@ -102,6 +114,17 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
             failure = Optional.of(unreadable.localized());
         }
         Optional<Instant> attempted = entries.reversed().stream().findFirst().map(VolumeRuns.Entry::time);
+        var intervals = new ArrayList<VolumeStatus.Interval>();
+        for (VolumeRun.Interval interval : current.intervals()) {
+            interval.newest().ifPresent(_ -> stored.add(interval.name().toString()));
+            intervalLimits
+                    .of(interval)
+                    .ifPresent(limit -> intervals.add(new VolumeStatus.Interval(
+                            interval.name().toString(),
+                            interval.every(),
+                            interval.newest(),
+                            limit.of(interval.newest().orElse(time.now())))));
+        }
         stored.removeAll(gaps.keySet());
         stored.removeAll(unprotected.keySet());
         Instant started = newest.map(VolumeStatus.Run::started).orElse(time.now());
@@ -117,7 +140,8 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge) impl
                 verification,
                 stored,
                 use(runs, entries, snapshots),
-                images));
+                images,
+                intervals));
     }
 
     private static VolumeStatus.Images images(VolumeRun.Stored stored) {

@@ -69,7 +69,7 @@ final class SurveyOnNodes {
                 .sorted(Comparator.comparing(Missing::name))
                 .toList();
         return new VolumeSurvey(
-                new VolumePlan(readable, plan.dumps(), gaps, plan.notCovered()),
+                new VolumePlan(readable, plan.dumps(), gaps, plan.notCovered(), plan.claims()),
                 readable.stream()
                         .map(copy -> seen.getOrDefault(copy.name(), VolumeSurvey.unseen(copy)))
                         .toList());

@@ -21,8 +21,15 @@ import java.util.Optional;
  *
  * @param gaps data that is selected or asked for, and cannot be stored
  * @param notCovered PVCs that are excluded or have no data yet, and dumps that do not run although their PVCs are copied
+ * @param claims the PVCs that should be backed up, whether or not they can be
  */
-public record VolumePlan(List<Copy> copies, List<Dump> dumps, List<Missing> gaps, List<Missing> notCovered) {
+public record VolumePlan(
+        List<Copy> copies, List<Dump> dumps, List<Missing> gaps, List<Missing> notCovered, List<KubeObject> claims) {
+
+    /** A part of a plan. */
+    public VolumePlan(List<Copy> copies, List<Dump> dumps, List<Missing> gaps, List<Missing> notCovered) {
+        this(copies, dumps, gaps, notCovered, List.of());
+    }
     /**
      * A PVC whose data is copied.
      *

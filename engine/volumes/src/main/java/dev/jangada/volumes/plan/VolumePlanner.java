@@ -80,7 +80,15 @@ public final class VolumePlanner {
             planner.gaps.addAll(part.gaps());
             planner.notCovered.addAll(part.notCovered());
         }
-        return new VolumePlan(planner.copies, dumps.dumps(), sorted(planner.gaps), sorted(planner.notCovered));
+        return new VolumePlan(
+                planner.copies,
+                dumps.dumps(),
+                sorted(planner.gaps),
+                sorted(planner.notCovered),
+                planner.claims.values().stream()
+                        .filter(claim -> planner.included.contains(VolumeName.of(claim))
+                                && !phase(claim).equals("Pending"))
+                        .toList());
     }
 
     /**
@@ -91,10 +99,14 @@ public final class VolumePlanner {
     public static List<VolumeName> wanted(VolumeApi api, VolumeOptions options) {
         var planner = new VolumePlanner(api, options);
         return planner.claims.values().stream()
-                .filter(claim -> claim.tree().at("/status/phase").asText().equals("Bound")
-                        && planner.exclusion(claim).isEmpty())
+                .filter(claim ->
+                        phase(claim).equals("Bound") && planner.exclusion(claim).isEmpty())
                 .map(VolumeName::of)
                 .toList();
+    }
+
+    private static String phase(KubeObject claim) {
+        return claim.tree().at("/status/phase").asText("");
     }
 
     private Optional<LocalizedMessage> exclusion(KubeObject claim) {
@@ -128,7 +140,7 @@ public final class VolumePlanner {
         String volumeName = tree.at("/spec/volumeName").asText("");
         Optional<KubeObject> volume = Optional.ofNullable(volumes.get(volumeName));
         List<KubeObject> pods = workloads.users(name);
-        String phase = tree.at("/status/phase").asText("");
+        String phase = phase(claim);
         included.add(name);
         try {
             Optional<LocalizedMessage> exclusion = exclusion(claim);

@@ -106,6 +106,12 @@ final class RecordJson {
         missing(json.putArray("gaps"), run.gaps());
         missing(json.putArray("notCovered"), run.notCovered());
         run.removed().forEach(volume -> name(json.withArrayProperty("removed").addObject(), volume));
+        for (VolumeRun.Interval interval : run.intervals()) {
+            ObjectNode entry = name(json.withArrayProperty("intervals").addObject(), interval.name())
+                    .put("seconds", interval.every().toSeconds())
+                    .put("tookSeconds", interval.took().toSeconds());
+            interval.newest().ifPresent(time -> entry.put("newest", time.toString()));
+        }
         run.failure().ifPresent(failure -> remark(json.putObject("failure"), failure));
         run.fallback().ifPresent(reason -> remark(json.putObject("fallback"), reason));
         return Json.bytes(json);
@@ -138,7 +144,16 @@ final class RecordJson {
                         list(json, "notCovered", RecordJson::missing),
                         object(json, "failure").map(RecordJson::remark),
                         list(json, "removed", RecordJson::name),
-                        object(json, "fallback").map(RecordJson::remark)));
+                        object(json, "fallback").map(RecordJson::remark),
+                        list(json, "intervals", RecordJson::interval)));
+    }
+
+    private static VolumeRun.Interval interval(JsonNode json) {
+        return new VolumeRun.Interval(
+                name(json),
+                Duration.ofSeconds(json.required("seconds").asLong()),
+                Optional.ofNullable(json.path("newest").textValue()).map(Instant::parse),
+                Duration.ofSeconds(json.path("tookSeconds").asLong()));
     }
 
     static Problem damaged(Id snapshot, Exception cause) {

@@ -84,7 +84,12 @@ public record VolumeBackup(
     }
 
     static Snapshot snapshot(
-            Origin origin, VolumeRecord record, Id tree, Optional<Id> parent, Optional<Lineage> lineage) {
+            Origin origin,
+            VolumeRecord record,
+            Id tree,
+            Optional<Id> parent,
+            Optional<Lineage> lineage,
+            List<String> retention) {
         VolumeSummary summary = record.summary();
         var tags = new ArrayList<>(List.of(VOLUME_TAG));
         tags.addAll(origin.tags());
@@ -108,6 +113,7 @@ public record VolumeBackup(
         tags.add(tag("warnings", record.warnings().size()));
         record.claimUid().ifPresent(uid -> tags.add(tag(CLAIM_UID_KEY, uid)));
         lineage.map(Lineage::tags).ifPresent(tags::addAll);
+        tags.addAll(retention);
         return new Snapshot(
                 summary.started(),
                 tree,

@@ -3,6 +3,7 @@ package dev.jangada.volumes.store;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.format.Id;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param failure why the run did not reach all volumes, for example because the PVCs could not be listed
  * @param removed the volumes that {@link #without} has taken out
  * @param fallback why data passed through the API server instead of going directly from the Jobs to the repository
+ * @param intervals the volumes that have an interval of their own. Those that were not due are in no other list
  */
 public record VolumeRun(
         Origin origin,
@@ -31,12 +33,14 @@ public record VolumeRun(
         List<Missing> notCovered,
         Optional<Remark> failure,
         List<VolumeName> removed,
-        Optional<Remark> fallback) {
+        Optional<Remark> fallback,
+        List<Interval> intervals) {
     public VolumeRun {
         stored = List.copyOf(stored);
         gaps = List.copyOf(gaps);
         notCovered = List.copyOf(notCovered);
         removed = List.copyOf(removed);
+        intervals = List.copyOf(intervals);
     }
 
     /** A run that has just ended. */
@@ -49,7 +53,18 @@ public record VolumeRun(
             List<Missing> gaps,
             List<Missing> notCovered,
             Optional<Remark> failure) {
-        this(origin, started, finished, isLimited, stored, gaps, notCovered, failure, List.of(), Optional.empty());
+        this(
+                origin,
+                started,
+                finished,
+                isLimited,
+                stored,
+                gaps,
+                notCovered,
+                failure,
+                List.of(),
+                Optional.empty(),
+                List.of());
     }
 
     /** Whether every volume that should have been backed up was. */
@@ -84,14 +99,20 @@ public record VolumeRun(
                 notCovered.stream().filter(volume -> names.test(volume.name())).toList(),
                 failure,
                 removed,
-                fallback);
+                fallback,
+                intervals.stream()
+                        .filter(interval -> names.test(interval.name()) || removed.contains(interval.name()))
+                        .toList());
     }
 
     /** Every volume that the run knew about, except the {@link #removed} ones. */
     public Stream<VolumeName> names() {
-        return Stream.concat(
-                stored.stream().map(volume -> volume.summary().name()),
-                Stream.concat(gaps.stream(), notCovered.stream()).map(Missing::name));
+        return Stream.of(
+                        stored.stream().map(volume -> volume.summary().name()),
+                        Stream.concat(gaps.stream(), notCovered.stream()).map(Missing::name),
+                        intervals.stream().map(Interval::name))
+                .flatMap(names -> names)
+                .distinct();
     }
 
     /** How many of the stored volume backups are database dumps. */
@@ -168,6 +189,14 @@ public record VolumeRun(
      * @param wanted how many images it should have
      */
     public record Images(Id tree, int wanted) {}
+
+    /**
+     * A volume that has an interval of its own.
+     *
+     * @param newest when its newest backup began, after this run
+     * @param took how long that backup took
+     */
+    public record Interval(VolumeName name, Duration every, Optional<Instant> newest, Duration took) {}
 
     /** A PVC without data in this run, and why. */
     public record Missing(VolumeName name, Remark reason) {}

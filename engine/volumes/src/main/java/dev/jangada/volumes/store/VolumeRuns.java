@@ -11,12 +11,14 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.repository.write.SnapshotWriter;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -62,6 +64,22 @@ public final class VolumeRuns {
      */
     public Optional<Problem> add(VolumeRun run, boolean isScheduled) {
         return add(run, List.of(), List.of(isScheduled ? SCHEDULED_TAG : MANUAL_TAG));
+    }
+
+    /**
+     * As {@link #add(VolumeRun)}, for the run of the intervals in one namespace.
+     *
+     * @param run without a backup if it only says that the namespace has no such volume any more
+     */
+    public Optional<Problem> addOfApplication(VolumeRun run, String namespace) {
+        // The status needs only the newest run of each interval.
+        Duration longest = run.intervals().stream()
+                .filter(interval -> interval.newest()
+                        .filter(time -> !time.isBefore(run.started()))
+                        .isPresent())
+                .map(VolumeRun.Interval::every)
+                .reduce(Duration.ZERO, BinaryOperator.maxBy(Comparator.naturalOrder()));
+        return add(run, List.of(), List.of(SCHEDULED_TAG, Tags.tag(Backup.OF_APPLICATION, namespace + "/" + longest)));
     }
 
     /**
@@ -266,7 +284,12 @@ public final class VolumeRuns {
 
         /** Whether it only records that holds were accepted. */
         public boolean isAcceptance() {
-            return origin.backup().isEmpty() && isLimited;
+            return origin.backup().isEmpty() && isLimited && application().isEmpty();
+        }
+
+        /** For the run of the intervals in one namespace: that namespace, a slash, and the longest interval that it has served. */
+        public Optional<String> application() {
+            return new Tags(tags).find(Backup.OF_APPLICATION);
         }
 
         /** Whether the settings scheduled no volume backups at its time; empty in the records of 1.0.0. */

@@ -2,6 +2,7 @@ package dev.jangada.volumes.store;
 
 import dev.jangada.backup.Backups;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The volume backups that belong to a repository. Thread-safe; the caller closes the repository. */
@@ -76,7 +78,8 @@ public final class VolumeStore {
     public VolumeWriter write(Origin origin, Optional<VolumeBackup> previous) {
         RepositoryLock lock = created().locks().lockShared();
         try {
-            return new VolumeWriter(created(), lock, lock::close, origin, previous, new VolumeJudge(this));
+            return new VolumeWriter(
+                    created(), lock, lock::close, origin, previous, new VolumeJudge(this), _ -> Optional.empty());
         } catch (RuntimeException e) {
             lock.close();
             throw e;
@@ -84,8 +87,8 @@ public final class VolumeStore {
     }
 
     /** Prepares for many volume backups. Makes no request yet. */
-    public VolumeWriters writers() {
-        return new VolumeWriters(this);
+    public VolumeWriters writers(Function<VolumeName, Optional<RetentionPolicy>> ownRetention) {
+        return new VolumeWriters(this, ownRetention);
     }
 
     synchronized Repository created() {

@@ -1,6 +1,7 @@
 package dev.jangada.volumes.store;
 
 import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.Amendment;
@@ -18,6 +19,7 @@ import dev.jangada.volumes.mover.CaptureTask;
 import dev.jangada.volumes.mover.Mover;
 import dev.jangada.volumes.mover.VolumeLocation;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ public final class VolumeWriter implements AutoCloseable {
     private final Runnable release;
     private final Origin origin;
     private final VolumeJudge judge;
+    private final Function<VolumeName, Optional<RetentionPolicy>> retention;
     private final Optional<VolumeBackup> previous;
     private @Nullable DirectoryWriter dumps;
     private long storedElsewhere;
@@ -44,7 +47,9 @@ public final class VolumeWriter implements AutoCloseable {
             Runnable release,
             Origin origin,
             Optional<VolumeBackup> previous,
-            VolumeJudge judge) {
+            VolumeJudge judge,
+            Function<VolumeName, Optional<RetentionPolicy>> retention) {
+        this.retention = retention;
         this.judge = judge;
         this.repository = repository;
         this.writer = repository.writeWithMediumBuffers(lock);
@@ -164,7 +169,13 @@ public final class VolumeWriter implements AutoCloseable {
                                 origin.cluster(),
                                 record,
                                 new VolumeContent(repository, repository.tree(tree)),
-                                previous))));
+                                previous)),
+                origin.undoOf().isPresent()
+                        ? List.of()
+                        : OwnRetention.tags(
+                                previous,
+                                retention.apply(record.summary().name()),
+                                record.summary().started())));
         return new VolumeRun.Stored(
                 written.id(),
                 record.summary(),

@@ -1,10 +1,12 @@
 package dev.jangada.volumes.store;
 
+import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.lock.RepositoryLock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,10 +17,12 @@ public final class VolumeWriters implements AutoCloseable {
 
     private final VolumeStore store;
     private final VolumeJudge judge;
+    private final Function<VolumeName, Optional<RetentionPolicy>> retention;
     private final List<RepositoryLock> former = new ArrayList<>();
     private @Nullable RepositoryLock runLock;
 
-    VolumeWriters(VolumeStore store) {
+    VolumeWriters(VolumeStore store, Function<VolumeName, Optional<RetentionPolicy>> retention) {
+        this.retention = retention;
         this.store = store;
         this.judge = new VolumeJudge(store);
     }
@@ -26,7 +30,7 @@ public final class VolumeWriters implements AutoCloseable {
     /** Starts a volume backup, as {@link VolumeStore#write} does. */
     public VolumeWriter write(Origin origin, Optional<VolumeBackup> previous) {
         Repository repository = store.created();
-        return new VolumeWriter(repository, runLock(repository), () -> {}, origin, previous, judge);
+        return new VolumeWriter(repository, runLock(repository), () -> {}, origin, previous, judge, retention);
     }
 
     /** A lock that was lost fails only the volumes that were being written. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.TrustedTime;
+import dev.jangada.backup.holds.ClockDoubt;
 import dev.jangada.backup.retention.KeepList;
 import dev.jangada.backup.retention.KeepReason;
 import dev.jangada.backup.retention.KeepReason.Volume;
@@ -142,11 +143,13 @@ class VolumeExpiryTest {
     }
 
     private List<String> kept(RetentionPolicy policy, int today) {
-        return names(expiry(today).keepList(policy, List.of()).ids());
+        return names(expiry(today)
+                .keepList(policy, List.of(), ClockDoubt.of(List.of()))
+                .ids());
     }
 
     private List<String> refusing(int today) {
-        KeepList list = expiry(today).keepList(RetentionPolicy.NONE, List.of());
+        KeepList list = expiry(today).keepList(RetentionPolicy.NONE, List.of(), ClockDoubt.of(List.of()));
         return names(list.ids().stream().filter(list::refusesById).toList());
     }
 
@@ -183,7 +186,8 @@ class VolumeExpiryTest {
             }
         }
 
-        KeepList last = expiry(4).keepList(RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1), List.of());
+        KeepList last = expiry(4)
+                .keepList(RetentionPolicy.NONE.keep(RetentionPeriod.LAST, 1), List.of(), ClockDoubt.of(List.of()));
 
         assertThat(last.ids()).containsExactly(id("images3").toString());
         assertThat(expiry(4).confirmedImages(last))
@@ -203,7 +207,9 @@ class VolumeExpiryTest {
         runs(0, 9, List.of("a"), List.of());
         Backup backup = backupWithoutVolumes(1);
 
-        assertThat(names(expiry(9).keepList(THREE_DAYS, List.of(backup)).ids()))
+        assertThat(names(expiry(9)
+                        .keepList(THREE_DAYS, List.of(backup), ClockDoubt.of(List.of(backup)))
+                        .ids()))
                 .containsExactly("a1", "a7", "a8", "a9");
     }
 
@@ -333,9 +339,13 @@ class VolumeExpiryTest {
                 time,
                 _ -> false);
 
-        assertThat(names(expiry.keepList(THREE_DAYS, List.of()).ids())).containsExactly("a7", "a8", "a9");
+        assertThat(names(expiry.keepList(THREE_DAYS, List.of(), ClockDoubt.of(List.of()))
+                        .ids()))
+                .containsExactly("a7", "a8", "a9");
         backups.add(id("backup 5"));
-        assertThat(names(expiry.keepList(THREE_DAYS, List.of()).ids())).contains("a5");
+        assertThat(names(expiry.keepList(THREE_DAYS, List.of(), ClockDoubt.of(List.of()))
+                        .ids()))
+                .contains("a5");
     }
 
     @Test
@@ -347,9 +357,10 @@ class VolumeExpiryTest {
         for (int round = 0; round < 300; round++) {
             VolumeExpiry expiry = randomHistory(random);
             List<Backup> staying = List.of(backupWithoutVolumes(random.nextInt(100)));
-            List<KeepList.Entry> ofPolicy = expiry.keepList(THREE_DAYS, staying).entries();
-            List<KeepList.Entry> ofIds =
-                    expiry.keepList(RetentionPolicy.NONE, staying).entries();
+            List<KeepList.Entry> ofPolicy =
+                    expiry.keepList(THREE_DAYS, staying, ClockDoubt.of(staying)).entries();
+            List<KeepList.Entry> ofIds = expiry.keepList(RetentionPolicy.NONE, staying, ClockDoubt.of(staying))
+                    .entries();
             assertThat(ofIds)
                     .as("seed %d, round %d", seed, round)
                     .containsAll(ofPolicy.stream()

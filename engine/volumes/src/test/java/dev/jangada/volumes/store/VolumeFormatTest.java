@@ -68,7 +68,8 @@ class VolumeFormatTest {
             assertThat(security.path("fsGroup").asLong()).isEqualTo(2000);
             assertThat(security.at("/seLinuxOptions/level").asText()).isEqualTo("s0:c1,c2");
             assertThat(Json.mapper().readTree(RecordJson.write(record))).isEqualTo(json("volume.json"));
-            assertThat(VolumeBackup.snapshot(files.origin(), record, files.tree(), Optional.empty(), Optional.empty())
+            assertThat(VolumeBackup.snapshot(
+                                    files.origin(), record, files.tree(), Optional.empty(), Optional.empty(), List.of())
                             .tags())
                     .isEqualTo(repository
                             .nested()
@@ -136,7 +137,8 @@ class VolumeFormatTest {
         assertThat(newer.summary().consistency().storedCode()).isEqualTo(code);
         assertThat(Json.mapper().readTree(RecordJson.write(newer)))
                 .isEqualTo(record.put("consistency", code).without("exactConsistency"));
-        assertThat(VolumeBackup.snapshot(origin, newer, new Id(0, 0, 0, 0), Optional.empty(), Optional.empty())
+        assertThat(VolumeBackup.snapshot(
+                                origin, newer, new Id(0, 0, 0, 0), Optional.empty(), Optional.empty(), List.of())
                         .tags())
                 .contains("consistency=" + code);
     }

@@ -25,7 +25,7 @@ final class VolumeWritersTest {
                         new LocalBackend(folder), "a senha".toCharArray(), RepositoryOptions.defaults())
                 .repository()) {
             Locks locks = outer.createNested().locks();
-            try (VolumeWriters writers = new VolumeStore(outer).writers();
+            try (VolumeWriters writers = new VolumeStore(outer).writers(_ -> Optional.empty());
                     VolumeWriter first = writers.write(origin, Optional.empty())) {
                 writers.write(origin, Optional.empty()).close();
                 assertThat(locks.unlock(true)).isOne();

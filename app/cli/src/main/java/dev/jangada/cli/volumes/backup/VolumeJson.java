@@ -9,6 +9,7 @@ import dev.jangada.problem.Remark;
 import dev.jangada.volumes.plan.VolumePlan;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
 import dev.jangada.volumes.plan.VolumePlan.Dump;
+import dev.jangada.volumes.schedule.VolumeRule;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeMethod;
 import dev.jangada.volumes.store.VolumeName;
@@ -19,13 +20,18 @@ import dev.jangada.volumes.store.VolumeSummary;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The JSON output for the plan and the result of a volume backup run. */
 public final class VolumeJson {
     private VolumeJson() {}
 
-    static ObjectNode of(VolumePlan plan, Map<VolumeName, List<LocalizedMessage>> unprotected, boolean isEnabled) {
+    static ObjectNode of(
+            VolumePlan plan,
+            Map<VolumeName, VolumeRule> rules,
+            Map<VolumeName, List<LocalizedMessage>> unprotected,
+            boolean isEnabled) {
         ObjectNode json = Json.object().put("formatVersion", 1).put("enabled", isEnabled);
         ArrayNode volumes = json.putArray("volumes");
         for (Dump dump : plan.dumps()) {
@@ -38,6 +44,9 @@ public final class VolumeJson {
                     .put("type", copy.source().type())
                     .put("helperPod", copy.node().isEmpty())
                     .put("unprotected", unprotected.containsKey(copy.name()));
+            Optional<VolumeRule> rule = Optional.ofNullable(rules.get(copy.name()));
+            rule.flatMap(VolumeRule::every).ifPresent(every -> volume.put("intervalSeconds", every.toSeconds()));
+            rule.flatMap(VolumeRule::retention).ifPresent(policy -> volume.put("retention", policy.word()));
             copy.node().ifPresent(node -> volume.put("node", node));
             copy.snapshotClass().ifPresent(name -> volume.put("snapshotClass", name));
             copy.users().stream().map(KubeObject::name).forEach(volume.putArray("pods")::add);

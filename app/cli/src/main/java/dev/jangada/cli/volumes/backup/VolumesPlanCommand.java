@@ -14,6 +14,7 @@ import dev.jangada.volumes.plan.VolumePlan;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
 import dev.jangada.volumes.plan.VolumePlan.Dump;
 import dev.jangada.volumes.plan.VolumeSurvey;
+import dev.jangada.volumes.schedule.VolumeRule;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.VolumeMethod;
 import dev.jangada.volumes.store.VolumeName;
@@ -49,16 +50,18 @@ public final class VolumesPlanCommand implements Callable<Integer> {
                 cluster.settings().volumes().databaseCommands(),
                 cluster.settings().volumes().hooks());
         boolean isEnabled = cluster.settings().volumes().enabled();
+        Map<VolumeName, VolumeRule> rules = new BackupVolumes(cluster).rules(plan);
         if (output.isJson()) {
-            JsonOutput.print(jangada.terminal(), VolumeJson.of(plan, unprotected, isEnabled));
+            JsonOutput.print(jangada.terminal(), VolumeJson.of(plan, rules, unprotected, isEnabled));
         } else {
-            text(plan, unprotected, isEnabled, cluster.api().overrides().namespaces());
+            text(plan, rules, unprotected, isEnabled, cluster.api().overrides().namespaces());
         }
         return (plan.gaps().isEmpty() ? ExitCode.DONE : ExitCode.INCOMPLETE).code();
     }
 
     private void text(
             VolumePlan plan,
+            Map<VolumeName, VolumeRule> rules,
             Map<VolumeName, List<LocalizedMessage>> unprotected,
             boolean isEnabled,
             List<String> namespaces) {
@@ -74,6 +77,8 @@ public final class VolumesPlanCommand implements Callable<Integer> {
             VolumeRunView.explain(terminal, plan.copies().stream().map(Copy::consistency));
         }
         var notes = new VolumeNotes(terminal);
+        rules.forEach((name, rule) -> notes.add(name, rule.reasons()));
+        notes.print(VolumeTextMessage.TITLE_RULES);
         plan.copies().forEach(copy -> notes.add(copy.name(), copy.hooks()));
         notes.print(VolumeTextMessage.TITLE_HOOKS);
         plan.copies().stream()

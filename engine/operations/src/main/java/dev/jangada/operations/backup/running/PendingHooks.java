@@ -9,10 +9,11 @@ import dev.jangada.volumes.backup.VolumeBackupRun;
 import dev.jangada.volumes.exec.BackupHooks;
 import dev.jangada.volumes.exec.HookWarning;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * The post hooks that a killed or failed volume backup has left on this machine. Until they run, their applications may be paused or locked.
@@ -21,14 +22,12 @@ import java.util.function.Supplier;
 public final class PendingHooks {
 
     private final Cluster cluster;
-    private final String name;
-    private final Path journal;
+    private final List<String> lanes;
 
     /** @param name the name of the cluster's backups */
     public PendingHooks(Cluster cluster, String name) {
         this.cluster = cluster;
-        this.name = name;
-        this.journal = VolumeBackupRun.hookJournal(cluster.stateFolder(), name);
+        this.lanes = List.of(name, VolumeBackupRun.frequentLane(name));
     }
 
     /**
@@ -38,9 +37,9 @@ public final class PendingHooks {
      * @throws Problem if the journal cannot be read
      */
     public List<String> pods(Optional<String> clusterUid) {
-        return BackupHooks.hasPending(journal)
-                ? unlessBusy(() -> BackupHooks.pendingPods(journal, clusterUid)).orElse(List.of())
-                : List.of();
+        return unlessBusy(journal -> BackupHooks.pendingPods(journal, clusterUid)).stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     /**
@@ -50,32 +49,34 @@ public final class PendingHooks {
      */
     public void finish(Consumer<Problem> warnings) {
         try {
-            if (BackupHooks.hasPending(journal)) {
-                var _ = unlessBusy(() -> {
-                    try (LiveSource live = cluster.api()
-                            .openAny(cluster.hosts()
-                                    .find()
-                                    .map(ClusterHosts::hosts)
-                                    .orElse(List.of()))) {
-                        BackupHooks.finishPending(
-                                live, journal, outcome -> warnings.accept(new Problem(null, ExitCode.DONE, outcome)));
-                    }
-                    return true;
-                });
-            }
+            var _ = unlessBusy(journal -> {
+                try (LiveSource live = cluster.api()
+                        .openAny(cluster.hosts().find().map(ClusterHosts::hosts).orElse(List.of()))) {
+                    BackupHooks.finishPending(
+                            live, journal, outcome -> warnings.accept(new Problem(null, ExitCode.DONE, outcome)));
+                }
+                return true;
+            });
         } catch (Problem problem) {
             warnings.accept(new Problem(problem, ExitCode.DONE, HookWarning.HOOKS_STILL_PENDING, problem));
         }
     }
 
-    private <T> Optional<T> unlessBusy(Supplier<T> work) {
-        try {
-            return Optional.of(VolumeLock.with(cluster, name, work));
-        } catch (Problem problem) {
-            if (problem.message() == VolumeStateMessage.VOLUMES_BUSY) {
-                return Optional.empty();
+    /** Does some work with each journal that has hooks and is not in use. */
+    private <T> List<T> unlessBusy(Function<Path, T> work) {
+        var results = new ArrayList<T>();
+        for (String lane : lanes) {
+            Path journal = VolumeBackupRun.hookJournal(cluster.stateFolder(), lane);
+            try {
+                if (BackupHooks.hasPending(journal)) {
+                    results.add(VolumeLock.with(cluster, lane, () -> work.apply(journal)));
+                }
+            } catch (Problem problem) {
+                if (problem.message() != VolumeStateMessage.VOLUMES_BUSY) {
+                    throw problem;
+                }
             }
-            throw problem;
         }
+        return results;
     }
 }

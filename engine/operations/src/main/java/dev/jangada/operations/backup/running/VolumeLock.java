@@ -2,6 +2,7 @@ package dev.jangada.operations.backup.running;
 
 import dev.jangada.backup.schedule.RunLock;
 import dev.jangada.backup.schedule.UnitFiles;
+import dev.jangada.concurrent.Backoff;
 import dev.jangada.files.PrivateFiles;
 import dev.jangada.files.journal.JournalFolder;
 import dev.jangada.operations.Cluster;
@@ -9,6 +10,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -18,6 +20,9 @@ public final class VolumeLock {
 
     /** The locks that this process holds. A second attempt to take one would release it, because POSIX locks belong to the process. */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
+
+    private static final Backoff WAITING =
+            Backoff.doubling(Duration.ofMillis(200), Duration.ofSeconds(2)).withLimit(Duration.ofMinutes(10));
 
     private VolumeLock() {}
 
@@ -42,6 +47,21 @@ public final class VolumeLock {
             return work.get();
         } finally {
             LOCKED.remove(file);
+        }
+    }
+
+    /** As {@link #with}, but waits up to ten minutes for the lock. */
+    public static <T> T whenFree(Cluster cluster, String name, Supplier<T> work) {
+        Backoff.Pauses pauses = WAITING.start();
+        while (true) {
+            try {
+                return with(cluster, name, work);
+            } catch (Problem problem) {
+                if (!problem.is(VolumeStateMessage.VOLUMES_BUSY) || pauses.isOver()) {
+                    throw problem;
+                }
+                pauses.sleep();
+            }
         }
     }
 

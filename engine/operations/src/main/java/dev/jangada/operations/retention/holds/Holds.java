@@ -108,7 +108,7 @@ public final class Holds {
     /** The failures of scheduled volume backups end with the next good one, or when they are switched off. */
     private static boolean hasManualFailures(Cluster cluster, Repository repository, String name) {
         return !cluster.settings().volumes().isScheduled()
-                && new VolumeStatusReader(name, Optional.empty())
+                && new VolumeStatusReader(name, Optional.empty(), _ -> Optional.empty())
                         .of(
                                 repository,
                                 repository.snapshots().all((_, _) -> {}),
