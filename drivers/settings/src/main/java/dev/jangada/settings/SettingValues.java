@@ -235,7 +235,7 @@ final class SettingValues {
                 text(Setting.APPLICATIONS_NAME).orElseThrow(),
                 list(Setting.APPLICATIONS_NAMESPACES),
                 as(Setting.APPLICATIONS_NAMESPACE_SELECTOR, LabelSelector.class).orElse(LabelSelector.ALL),
-                list(Setting.APPLICATIONS_CLAIMS),
+                list(Setting.APPLICATIONS_PVCS),
                 as(Setting.APPLICATIONS_SELECTOR, LabelSelector.class).orElse(LabelSelector.ALL),
                 as(Setting.APPLICATIONS_EVERY, Duration.class),
                 originals().retention());

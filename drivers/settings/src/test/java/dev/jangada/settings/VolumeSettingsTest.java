@@ -1,10 +1,12 @@
 package dev.jangada.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -134,5 +136,31 @@ class VolumeSettingsTest {
     @Test
     void aWrongChoiceListsTheValues() throws IOException {
         assertThat(read("volumes: {hooks: sometimes}").mistakes().toString()).contains("true, false");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            applications: [{name: a, every: 1h}]                         | PT30M
+            applications: [{name: a, every: 1h}, {name: b, every: 45m}]  | PT15M
+            applications: [{name: a, every: 7m}]                         | PT5M
+            applicationLimits: {minInterval: 20m}                        | PT10M
+            applications: [{name: a, every: 1d}, {name: b, every: 7d}]   |
+            applications: [{name: a, retention: {keepDaily: 7}}]         |
+            """)
+    void theTimerStartsAsOftenAsTheIntervalsOfApplicationsNeed(String keys, @Nullable Duration interval)
+            throws IOException {
+        assertThat(read("volumes: true\n" + keys).settings().timerInterval()).isEqualTo(Optional.ofNullable(interval));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {volumes: true, applications: [{name: a, every: 1m}]}        | applications.every must be 5m or more
+            {volumes: true, applicationLimits: {minInterval: 2d}}        | has a minimum above its maximum
+            {volumes: true, applicationLimits: {maxRetention: 7d}}       | has a minimum above its maximum
+            {applications: [{name: a, every: 1h}]}                       | volumes
+            {retention: {namespaces: [shop]}}                            | applications.namespaces
+            """)
+    void aMistakeInTheRulesOfApplicationsIsNamed(String text, String message) {
+        assertThatThrownBy(() -> read(text).settings()).hasMessageContaining(message);
     }
 }

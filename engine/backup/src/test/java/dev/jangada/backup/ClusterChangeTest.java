@@ -96,7 +96,7 @@ final class ClusterChangeTest extends OnShore {
                     .contains(first.id().toString(), unconfirmed.id().toString())
                     .doesNotContain(real.id().toString());
             assertThatThrownBy(() -> new BackupForgetter(repository).plan(List.of(real), false, Instant.now()))
-                    .hasMessageContaining("was not removed");
+                    .hasMessageContaining("cannot be removed");
             assertThat(warningsOfLatest()).singleElement().asString().contains("new-uid", real.sourceName());
 
             Backup confirmed = backUp(other, true).backup();

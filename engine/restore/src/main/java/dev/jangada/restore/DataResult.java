@@ -1,10 +1,12 @@
 package dev.jangada.restore;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -16,11 +18,16 @@ import java.util.stream.Collectors;
  * @param bytes the size of their backups, without those of which only some paths were restored
  * @param waiting how many PVCs keep their Pods from starting, because their data is not complete
  * @param kept the PVCs whose volumes were to be filled only if empty, and had files
+ * @param filled the PVCs that had lost their files, and have them in the same volume again
+ * @param replaced the PVCs that have another volume than before
  */
-public record DataResult(int volumes, long bytes, int waiting, List<String> kept) {
+public record DataResult(
+        int volumes, long bytes, int waiting, List<String> kept, List<String> filled, List<String> replaced) {
 
     public DataResult {
         kept = List.copyOf(kept);
+        filled = List.copyOf(filled);
+        replaced = List.copyOf(replaced);
     }
 
     /**
@@ -31,11 +38,13 @@ public record DataResult(int volumes, long bytes, int waiting, List<String> kept
     public static DataResult of(RestoreReport report) {
         if (!report.plan().header().options().has(RestoreFlag.VOLUME_DATA)
                 || report.began().isEmpty()) {
-            return new DataResult(0, 0, 0, List.of());
+            return new DataResult(0, 0, 0, List.of(), List.of(), List.of());
         }
         RestoreProgress progress = RestoreProgress.of(report.folder().journal());
         var written = new ArrayList<PlannedData>();
         var kept = new ArrayList<String>();
+        var filled = new ArrayList<String>();
+        var replaced = new ArrayList<String>();
         var waiting = new AtomicInteger();
         // A class is tested before any workload is stopped.
         Set<ObjectKey> leftAlone = report.failures().stream()
@@ -47,11 +56,19 @@ public record DataResult(int volumes, long bytes, int waiting, List<String> kept
                 .entries((entry, number) -> entry.data()
                         .filter(_ -> entry.writesData() && !leftAlone.contains(entry.target()))
                         .ifPresent(data -> {
+                            Optional<JsonNode> volume = progress.dataStep(number, DataStep.WRITTEN);
                             if (progress.dataStep(number, DataStep.KEPT).isPresent()) {
                                 kept.add(entry.target().path());
-                            } else if (progress.dataStep(number, DataStep.WRITTEN)
-                                    .isPresent()) {
+                            } else if (volume.isPresent()) {
                                 written.add(data);
+                                data.replacement()
+                                        .map(PlannedData.Replacement::volumeName)
+                                        .filter(old -> !old.isEmpty())
+                                        .ifPresent(old -> (old.equals(volume.orElseThrow()
+                                                                .asText())
+                                                        ? filled
+                                                        : replaced)
+                                                .add(entry.target().path()));
                             } else if (data.replacement().isPresent()) {
                                 waiting.addAndGet(
                                         progress.isDone(number) || data.use() == PlannedData.Use.RESERVE ? 0 : 1);
@@ -73,7 +90,9 @@ public record DataResult(int volumes, long bytes, int waiting, List<String> kept
                         .mapToLong(StoredData::bytes)
                         .sum(),
                 waiting.get(),
-                kept);
+                kept,
+                filled,
+                replaced);
     }
 
     /** The result as JSON output has it. */
@@ -81,6 +100,8 @@ public record DataResult(int volumes, long bytes, int waiting, List<String> kept
         ObjectNode json =
                 Json.object().put("volumes", volumes).put("bytes", bytes).put("waiting", waiting);
         kept.forEach(json.putArray("kept")::add);
+        filled.forEach(json.putArray("filled")::add);
+        replaced.forEach(json.putArray("replaced")::add);
         return json;
     }
 }

@@ -68,7 +68,7 @@ final class VolumeFillTest extends VolumeDataTarget {
         assertThat(entry(plan, "pv-shop-data-db-0").hasReason(RestoreMessage.VOLUME_REPLACED))
                 .isTrue();
         assertThat(report.failures()).isEmpty();
-        assertThat(DataResult.of(report)).isEqualTo(new DataResult(4, 400, 0, List.of()));
+        assertThat(DataResult.of(report)).isEqualTo(new DataResult(4, 400, 0, List.of(), List.of(), List.of()));
         assertRestored("shop", 2);
         assertThat(KubeObject.of(api.get("/api/v1/persistentvolumes/" + volumeOf("shop", "wal-db-1"))))
                 .matches(DataMarks::hasRestoredFiles);
@@ -254,7 +254,8 @@ final class VolumeFillTest extends VolumeDataTarget {
         assertThat(report.failures()).isEmpty();
         assertThat(files.contents)
                 .isEqualTo(Map.of("pv-manual-empty", FakeVolumes.BACKED_UP, "pv-manual-used", CURRENT));
-        assertThat(DataResult.of(report)).isEqualTo(new DataResult(1, 100, 0, List.of("manual/used")));
+        assertThat(DataResult.of(report))
+                .isEqualTo(new DataResult(1, 100, 0, List.of("manual/used"), List.of(), List.of()));
         assertThat(list("manual", "persistentvolumeclaims"))
                 .extracting(pvc -> pvc.at("/spec/volumeName").asText())
                 .containsExactly("pv-manual-empty", "pv-manual-used");
@@ -409,7 +410,7 @@ final class VolumeFillTest extends VolumeDataTarget {
             files.contents.put("/export/again/db", CURRENT);
 
             assertThat(DataResult.of(apply(plan(source, "again"), source)))
-                    .isEqualTo(new DataResult(0, 0, 0, List.of("again/files")));
+                    .isEqualTo(new DataResult(0, 0, 0, List.of("again/files"), List.of(), List.of()));
             assertThat(files.contents).isEqualTo(Map.of("/export/again/db", CURRENT));
             assertThat(nfs.lost()).isEmpty();
         }

@@ -130,7 +130,14 @@ final class VolumeReplaceTest extends VolumeDataTarget {
         RestoreReport report = replace(plan);
 
         assertThat(report.failures()).isEmpty();
-        assertThat(DataResult.of(report)).isEqualTo(new DataResult(3, 300, 0, List.of("shop/data-db-2")));
+        assertThat(DataResult.of(report))
+                .isEqualTo(new DataResult(
+                        3,
+                        300,
+                        0,
+                        List.of("shop/data-db-2"),
+                        List.of("shop/data-db-1"),
+                        List.of("blog/data-db-0", "shop/data-db-0")));
         assertThat(contents("shop")).containsExactly(BACKED_UP, BACKED_UP, CURRENT);
         assertThat(contents("blog")).containsExactly(BACKED_UP);
         assertThat(plan(earlier, "blog").header().count(Action.CANNOT)).isZero();

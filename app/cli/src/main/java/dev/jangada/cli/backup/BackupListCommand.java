@@ -34,9 +34,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,6 +50,9 @@ import picocli.CommandLine.Option;
 final class BackupListCommand implements Callable<Integer> {
 
     private final Jangada jangada;
+
+    /** By their digests. */
+    private final Map<String, String> selections = new HashMap<>();
 
     @Mixin
     private BackupAccessOptions use;
@@ -189,6 +195,17 @@ final class BackupListCommand implements Callable<Integer> {
         return notes.isEmpty() ? tags : (tags + " (" + String.join("; ", notes) + ")").strip();
     }
 
+    private String namespaces(BrowseRepository backups, Backup backup) {
+        try {
+            return Terminal.printable("-n "
+                    + backups.manifest(backup).selection().namespaces().stream()
+                            .map(Object::toString)
+                            .collect(Collectors.joining(",")));
+        } catch (Problem shownAsDamaged) {
+            return jangada.terminal().text(BackupCommandMessage.HOLDS_PART);
+        }
+    }
+
     private static String pinned(Terminal terminal, Pin pin) {
         return pin.until()
                 .map(end -> terminal.text(
@@ -221,12 +238,12 @@ final class BackupListCommand implements Callable<Integer> {
         }
         row.add(completeness(terminal, listing.condition(backup)));
         if (some) {
-            row.add(terminal.text(
+            row.add(
                     switch (backup.holds()) {
-                        case ALL -> BackupCommandMessage.HOLDS_ALL;
-                        case SELECTION -> BackupCommandMessage.HOLDS_SELECTION;
-                        case PART -> BackupCommandMessage.HOLDS_PART;
-                    }));
+                        case ALL -> terminal.text(BackupCommandMessage.HOLDS_ALL);
+                        case SELECTION -> terminal.text(BackupCommandMessage.HOLDS_SELECTION);
+                        case PART -> selections.computeIfAbsent(backup.part(), _ -> namespaces(backups, backup));
+                    });
         }
         row.add(evidence.verification(backup).map(entry -> yes(entry.good())).orElse("-"));
         if (!drills.drills().isEmpty()) {

@@ -14,9 +14,11 @@ import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.repository.contents.BackupListing;
 import dev.jangada.operations.repository.contents.BrowseRepository;
+import dev.jangada.operations.status.MissedIntervals;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
+import dev.jangada.volumes.store.MissedInterval;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.DateTimeException;
@@ -76,6 +78,7 @@ public final class EvidenceCommand implements Callable<Integer> {
             throw new Problem(ExitCode.USAGE, EvidenceCommandMessage.DRILL_OR_MONTH);
         }
         MonthReport report;
+        Optional<List<MissedInterval>> missed;
         Optional<RestoreRates.Estimate> estimate;
         var failures = new LinkedHashMap<EvidenceEntry, List<String>>();
         try (Repository repository = access.open(jangada)) {
@@ -89,6 +92,10 @@ public final class EvidenceCommand implements Callable<Integer> {
             listing.damaged().forEach(jangada.terminal()::warn);
             report = listing.month(name, wanted, jangada.globals().settings().schedule()::maxAgeOf, clock);
             estimate = listing.restoreEstimate(report.until());
+            var intervals = new MissedIntervals(stored.cluster(), name, stored.repository());
+            missed = Optional.of(intervals.between(
+                            wanted.atDay(1).atStartOfDay(clock.getZone()).toInstant(), report.until()))
+                    .filter(some -> !some.isEmpty() || !intervals.intervals().isEmpty());
             if (output != Format.json) {
                 // Drills have reports of their own.
                 report.events().stream()
@@ -98,11 +105,23 @@ public final class EvidenceCommand implements Callable<Integer> {
         }
 
         switch (output) {
-            case text -> new EvidenceReportText(jangada.terminal(), report, failures, false).print(estimate);
-            case markdown -> new EvidenceReportText(jangada.terminal(), report, failures, true).print(estimate);
-            case json -> JsonOutput.print(jangada.terminal(), json(report, estimate));
+            case text -> new EvidenceReportText(jangada.terminal(), report, failures, false).print(estimate, missed);
+            case markdown -> new EvidenceReportText(jangada.terminal(), report, failures, true).print(estimate, missed);
+            case json -> {
+                ObjectNode json = json(report, estimate);
+                missed.ifPresent(some -> addMissed(json.putArray("missedIntervals"), some));
+                JsonOutput.print(jangada.terminal(), json);
+            }
         }
         return 0;
+    }
+
+    private static void addMissed(ArrayNode json, List<MissedInterval> all) {
+        all.forEach(missed -> json.addObject()
+                .put("volume", missed.volume())
+                .put("intervalSeconds", missed.every().toSeconds())
+                .put("from", missed.from().toString())
+                .put("to", missed.to().toString()));
     }
 
     private void printDrill(BrowseRepository store, String name, String id) throws IOException {

@@ -9,6 +9,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.problem.Message;
+import dev.jangada.volumes.store.MissedInterval;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,8 @@ final class EvidenceReportText {
         this.markdown = markdown;
     }
 
-    void print(Optional<RestoreRates.Estimate> estimate) {
+    /** @param missed empty if no volume has an interval of its own */
+    void print(Optional<RestoreRates.Estimate> estimate, Optional<List<MissedInterval>> missed) {
         heading(1, terminal.text(EvidenceCommandMessage.TITLE, report.cluster(), report.month()));
         long verified =
                 report.backups().stream().filter(MonthReport.Line::verified).count();
@@ -102,6 +104,19 @@ final class EvidenceReportText {
                                     TimeFormat.text(gap.to()),
                                     gap.length().toHours(),
                                     gap.length().toDays())));
+        });
+        missed.ifPresent(some -> {
+            heading(2, terminal.text(EvidenceCommandMessage.MISSED_INTERVALS));
+            if (some.isEmpty()) {
+                terminal.say(EvidenceCommandMessage.NO_GAPS);
+            }
+            some.forEach(each -> terminal.line((markdown ? "- " : "")
+                    + terminal.text(
+                            EvidenceCommandMessage.MISSED_INTERVAL,
+                            Terminal.printable(each.volume()),
+                            each.every(),
+                            TimeFormat.text(each.from()),
+                            TimeFormat.text(each.to()))));
         });
     }
 

@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /** The volume data of a plan and of a report, as text. */
 final class DataText {
@@ -38,17 +40,24 @@ final class DataText {
                 .sorted(Comparator.comparing(entry -> !entry.writesData()))
                 .limit(showAll ? Long.MAX_VALUE : PlanText.MOST_LINES)
                 .toList();
+        Map<Instant, Long> pausedAt = entries.stream()
+                .map(DataText::files)
+                .filter(files -> files.consistency().equals(Consistency.PAUSED.code()))
+                .collect(Collectors.groupingBy(StoredData::time, Collectors.counting()));
         for (PlanEntry entry : listed) {
             PlannedData data = entry.data().orElseThrow();
             StoredData files = data.files().orElseThrow();
+            String consistency = pausedAt.getOrDefault(files.time(), 0L) > 1
+                    ? terminal.text(RestoreCommandMessage.RESTORE_DATA_TOGETHER, files.consistency())
+                    : files.consistency();
             table.row(List.of(
                     Terminal.printable(entry.target().path()),
                     terminal.size(files.bytes()),
                     TimeFormat.ago(terminal, Duration.between(files.time(), Instant.now())),
                     Terminal.printable(
                             files.withHooks()
-                                    ? terminal.text(RestoreCommandMessage.RESTORE_DATA_WITH_HOOKS, files.consistency())
-                                    : files.consistency()),
+                                    ? terminal.text(RestoreCommandMessage.RESTORE_DATA_WITH_HOOKS, consistency)
+                                    : consistency),
                     terminal.text(
                             switch (data.use()) {
                                 case IF_LOST -> RestoreCommandMessage.RESTORE_DATA_IF_LOST;
@@ -111,6 +120,12 @@ final class DataText {
         DataResult result = DataResult.of(report);
         if (result.volumes() > 0) {
             terminal.say(RestoreCommandMessage.RESTORE_DATA_RESTORED, result.volumes());
+        }
+        if (!result.filled().isEmpty()) {
+            terminal.say(RestoreCommandMessage.RESTORE_DATA_FILLED, String.join(", ", result.filled()));
+        }
+        if (!result.replaced().isEmpty()) {
+            terminal.say(RestoreCommandMessage.RESTORE_DATA_REPLACED, String.join(", ", result.replaced()));
         }
         if (!result.kept().isEmpty()) {
             terminal.say(RestoreCommandMessage.RESTORE_DATA_NOT_EMPTY, String.join(", ", result.kept()));

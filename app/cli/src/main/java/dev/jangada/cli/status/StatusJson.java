@@ -206,6 +206,14 @@ final class StatusJson {
                         .put("bytes", run.bytes())
                         .put("notCovered", run.notCovered()));
         volumes.gaps().keySet().forEach(json.putArray("gaps")::add);
+        for (VolumeStatus.Interval interval : volumes.intervals()) {
+            ObjectNode one = json.withArrayProperty("intervals")
+                    .addObject()
+                    .put("volume", interval.volume())
+                    .put("seconds", interval.every().toSeconds())
+                    .put("maxAgeSeconds", interval.maxAge().toSeconds());
+            interval.newest().ifPresent(time -> one.put("newest", time.toString()));
+        }
         volumes.verification().ifPresent(entry -> json.set("lastVerification", done(entry)));
         return json;
     }

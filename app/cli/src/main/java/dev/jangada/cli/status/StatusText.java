@@ -28,11 +28,15 @@ import dev.jangada.repository.format.Id;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A status as text: the overall status, the causes and findings, and then the facts. */
@@ -293,8 +297,31 @@ final class StatusText {
                 .ifPresent(volumes -> row(
                         StatusCommandMessage.LAST_VOLUMES,
                         volumes.newest().map(run -> volumes(run, now)).orElse(none)));
+        backups.volumes().ifPresent(volumes -> intervals(volumes.intervals(), now));
         backups.restoreEstimate()
                 .ifPresent(estimate -> row(StatusCommandMessage.RESTORE_ESTIMATE, terminal.text(estimate.text())));
+    }
+
+    /** A row for each interval, with its volume that has the most data at risk. */
+    private void intervals(List<VolumeStatus.Interval> all, Instant now) {
+        var byLength = new TreeMap<>(all.stream().collect(Collectors.groupingBy(VolumeStatus.Interval::every)));
+        byLength.forEach((every, some) -> {
+            VolumeStatus.Interval oldest = Collections.min(
+                    some, Comparator.comparing(each -> each.newest().orElse(Instant.MIN)));
+            row(
+                    StatusCommandMessage.INTERVAL,
+                    terminal.text(
+                            StatusCommandMessage.INTERVAL_FACT,
+                            every,
+                            some.stream()
+                                    .filter(each -> each.newest().isPresent() && !each.isMissed(now))
+                                    .count(),
+                            some.size(),
+                            Terminal.printable(oldest.volume()),
+                            oldest.newest()
+                                    .map(time -> TimeFormat.ago(terminal, Duration.between(time, now)))
+                                    .orElse("-")));
+        });
     }
 
     private String volumes(VolumeStatus.Run run, Instant now) {

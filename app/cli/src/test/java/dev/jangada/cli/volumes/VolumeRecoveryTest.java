@@ -169,6 +169,28 @@ final class VolumeRecoveryTest {
         }
     }
 
+    @Test
+    void aRecoveryWritesTheNewestDataOfEachNamespace(@TempDir Path folder) throws IOException {
+        try (VolumeLab lab = VolumeLab.start(0)) {
+            lab.apply("shop", application("web"));
+            lab.apply("billing", application("ledger"));
+            VolumeTrial trial = VolumeTrial.create(lab, "shop", folder, "auto");
+            write(lab, "shop", "web");
+            write(lab, "billing", "ledger");
+            trial.succeeds("backup", "create", "--volumes");
+            lab.exec("shop", "web-0", "echo newer >/data/private/file");
+            trial.succeeds("backup", "create", "--volumes", "-n", "shop");
+            SystemdHost node = lab.cluster().host("node1");
+            var _ = node.shell("rm -r " + VolumeLab.LOCAL_PATH + "/by-app/*");
+
+            CliResult recovered = trial.backups().run("recover", "run", "--from=backup:latest", "--yes");
+
+            assertThat(recovered.code()).as(recovered.err() + recovered.out()).isZero();
+            assertThat(node.shell("cd " + VolumeLab.LOCAL_PATH + "/by-app; cat web/private/file ledger/private/file"))
+                    .isEqualTo("newer\nledger\n");
+        }
+    }
+
     /** The backup's PersistentVolumes name directories that the provisioner has deleted since, except those of "web" and "ledger". */
     private static void aRecoveryRestoresOnlyTheLostDirectories(VolumeLab lab, VolumeTrial trial, long committed) {
         lab.exec("shop", "web-0", "echo newer >/data/private/file");

@@ -132,7 +132,7 @@ public enum Setting implements Message {
     APPLICATIONS_NAME("applications.name", ValueType.NAME, "databases"),
     APPLICATIONS_NAMESPACES("applications.namespaces", ValueType.TEXTS, "[shop, 'team-*']"),
     APPLICATIONS_NAMESPACE_SELECTOR("applications.namespaceSelector", ValueType.LABEL_SELECTOR, "stage=production"),
-    APPLICATIONS_CLAIMS("applications.claims", ValueType.PVC_NAMES, "['shop/data-db-*']"),
+    APPLICATIONS_PVCS("applications.pvcs", ValueType.PVC_NAMES, "['shop/data-db-*']"),
     APPLICATIONS_SELECTOR("applications.selector", ValueType.LABEL_SELECTOR, "app.kubernetes.io/name=postgresql"),
     APPLICATIONS_EVERY("applications.every", ValueType.TIME_SPAN, "1h"),
     APPLICATIONS_RETENTION("applications.retention", ValueType.SECTION),

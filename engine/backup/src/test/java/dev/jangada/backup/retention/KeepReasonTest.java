@@ -57,7 +57,7 @@ class KeepReasonTest {
         assertThat(String.join(" ", reasons().stream().map(KeepReason::code).toList()))
                 .isEqualTo("last within hourly within-hourly daily within-daily weekly within-weekly"
                         + " monthly within-monthly yearly within-yearly tag pinned in-use held last-start"
-                        + " no-rules newest-verified newest-complete newest misdated just-created created-last"
+                        + " no-rules newest-verified newest-complete newest misdated with-volumes just-created created-last"
                         + " doubtful-clock arrival last-moment base-of-changes not-selected"
                         + " with-backup restored earlier-data for-next-backup newest-complete-volume newest-volume"
                         + " last-consistent stores-hold before-held undo dump");

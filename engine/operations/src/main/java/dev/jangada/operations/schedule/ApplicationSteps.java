@@ -13,13 +13,14 @@ import dev.jangada.operations.backup.BackupVolumes;
 import dev.jangada.operations.backup.CreateBackup;
 import dev.jangada.operations.backup.running.VolumeLock;
 import dev.jangada.operations.backup.running.VolumeStateMessage;
+import dev.jangada.operations.status.ExpectedProtection;
+import dev.jangada.operations.status.MissedIntervals;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.backup.VolumeBackupRun;
 import dev.jangada.volumes.backup.VolumeRemarks;
-import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeStore;
 import java.time.Duration;
@@ -104,9 +105,10 @@ final class ApplicationSteps implements PartSteps {
     private Done create() {
         numbers.put("fingerprint", volumes.fingerprint());
         Repository open = repository.get();
+        var missed = new MissedIntervals(cluster, name, open);
         for (String namespace : volumes.dueNamespaces(open)) {
             try {
-                backUp(cluster.withNamespaces(List.of(namespace)), open);
+                missed.note(backUp(cluster.withNamespaces(List.of(namespace)), open));
             } catch (Problem problem) {
                 if (Thread.currentThread().isInterrupted()) {
                     throw problem;
@@ -115,23 +117,19 @@ final class ApplicationSteps implements PartSteps {
             }
         }
         // Otherwise a deleted PVC would count as overdue until the next run of the calendar.
-        for (String namespace : volumes.formerNamespaces(open)) {
-            Instant now = cluster.clock().instant();
-            var origin = new Origin(name, Optional.empty(), Optional.empty(), cluster.tool());
+        for (String namespace : volumes.formerNamespaces(missed.intervals())) {
             new VolumeStore(open)
                     .runs()
-                    .addOfApplication(
-                            new VolumeRun(origin, now, now, true, List.of(), List.of(), List.of(), Optional.empty()),
-                            namespace)
+                    .endApplication(name, namespace, cluster.tool())
                     .ifPresent(warnings::add);
         }
-        if (!failures.isEmpty() && numbers.get("volumes") == 0) {
+        if (!failures.isEmpty() && numbers.getOrDefault("volumes", 0L) == 0) {
             throw failures.getFirst();
         }
         return new Done(numbers, failures.stream().findFirst(), warnings);
     }
 
-    private void backUp(Cluster scoped, Repository open) {
+    private VolumeRun backUp(Cluster scoped, Repository open) {
         Backup backup;
         try (CreateBackup objects =
                 CreateBackup.plan(scoped, CreateBackup.Request.OF_APPLICATION, Optional.of(() -> open))) {
@@ -148,6 +146,7 @@ final class ApplicationSteps implements PartSteps {
                 .or(() -> VolumeSteps.firstGap(run))
                 .or(() -> backups.unprotected(backup, run))
                 .ifPresent(failures::add);
+        return run;
     }
 
     @Override
@@ -165,7 +164,8 @@ final class ApplicationSteps implements PartSteps {
                         last.begun().getEpochSecond() / 3600 == status.begun().getEpochSecond() / 3600)
                 .isPresent();
         if (isAsBefore && isSameHour && status.exitCode() == ExitCode.DONE) {
-            report.writeVolumeMetrics(() -> volumes.status(repository.get()));
+            report.writeVolumeMetrics(
+                    () -> new ExpectedProtection(cluster, name, cluster.clock()).volumes(repository.get()));
         } else {
             report.check(ScheduledRun.Part.APPLICATIONS, repository::get);
         }

@@ -7,7 +7,6 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ConfiguredRules;
 import dev.jangada.operations.backup.selection.VolumeSelection;
-import dev.jangada.operations.status.ExpectedProtection;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.schedule.Timetable;
@@ -107,9 +106,8 @@ final class DueVolumes {
     }
 
     /** The namespaces that have no frequent volume, although the records of the runs name one. */
-    List<String> formerNamespaces(Repository repository) {
-        return status(repository).stream()
-                .flatMap(status -> status.intervals().stream())
+    List<String> formerNamespaces(List<VolumeStatus.Interval> recorded) {
+        return recorded.stream()
                 .filter(interval -> rules.isFrequent(interval.every()))
                 .flatMap(interval -> VolumeName.parse(interval.volume()).stream())
                 .map(VolumeName::namespace)
@@ -117,9 +115,5 @@ final class DueVolumes {
                 .filter(namespace -> intervals().keySet().stream()
                         .noneMatch(volume -> volume.namespace().equals(namespace)))
                 .toList();
-    }
-
-    Optional<VolumeStatus> status(Repository repository) {
-        return new ExpectedProtection(cluster, name, cluster.clock()).volumes(repository);
     }
 }

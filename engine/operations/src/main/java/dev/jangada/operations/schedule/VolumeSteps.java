@@ -12,6 +12,7 @@ import dev.jangada.backup.schedule.StepRunner.Due;
 import dev.jangada.backup.schedule.StepRunner.Work;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.backup.BackupVolumes;
+import dev.jangada.operations.status.MissedIntervals;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Nature;
@@ -126,8 +127,10 @@ final class VolumeSteps implements PartSteps {
                 warnings.add(new Problem(null, ExitCode.DONE, warning));
             }
         };
+        var missed = new MissedIntervals(cluster, name, repository.get());
         VolumeRun run = new BackupVolumes(cluster).run(repository.get(), backup, listener, retries::repeats);
         retries.noMore();
+        missed.note(run);
         run.failure().ifPresent(reason -> {
             throw new Problem(null, ExitCode.FAILED, reason.localized());
         });

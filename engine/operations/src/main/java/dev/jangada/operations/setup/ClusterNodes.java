@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
  * @param externalEtcd the addresses of etcd members that are not on a node
  * @param installer kubeadm or Kubespray, if one of them is recognized
  * @param images the container images that any node reports
- * @param imageBytes their size, each counted once; empty if no node has a runtime whose images can be stored
+ * @param imageBytes the size of those that Pods use, each counted once, but with the layers that it shares; empty if no node has a runtime whose images can be stored
  */
 record ClusterNodes(
         List<Node> nodes,
@@ -53,11 +55,20 @@ record ClusterNodes(
                 VolumeApi.in("kube-system")
                         .withSelectors(LabelSelector.of("component=kube-apiserver"), FieldSelector.ALL),
                 pod -> apiServers.add(pod.tree()));
-        return of(nodes, apiServers);
+        Set<String> used = ConcurrentHashMap.newKeySet();
+        boolean isKnown = api.listIfAllowed(
+                new GroupKind("", "Pod"),
+                Selection.ALL,
+                pod -> Stream.of("image", "imageID")
+                        .forEach(field -> used.addAll(pod.tree().path("status").findValuesAsText(field))));
+        return of(nodes, apiServers, name -> !isKnown || used.contains(name));
     }
 
-    /** @param apiServers the mirror Pods of kube-apiserver */
-    static ClusterNodes of(Collection<JsonNode> objects, Collection<JsonNode> apiServers) {
+    /**
+     * @param apiServers the mirror Pods of kube-apiserver
+     * @param isUsed whether a Pod has an image of some name; no other is stored
+     */
+    static ClusterNodes of(Collection<JsonNode> objects, Collection<JsonNode> apiServers, Predicate<String> isUsed) {
         Set<String> withApiServer = apiServers.stream().map(Pods::node).collect(Collectors.toSet());
         List<Node> nodes = objects.stream()
                 .map(node -> node(node, withApiServer))
@@ -87,16 +98,21 @@ record ClusterNodes(
                 .flatMap(image -> image.path("names").valueStream())
                 .map(JsonNode::asText)
                 .collect(Collectors.toSet());
-        return new ClusterNodes(nodes, externalEtcd, installer, images, imageBytes(objects));
+        return new ClusterNodes(nodes, externalEtcd, installer, images, imageBytes(objects, isUsed));
     }
 
-    private static OptionalLong imageBytes(Collection<JsonNode> objects) {
+    private static OptionalLong imageBytes(Collection<JsonNode> objects, Predicate<String> isUsed) {
         return objects.stream()
                 .filter(node -> dev.jangada.volumes.mount.Node.of(node).hasStorableImages())
                 .flatMap(node -> node.at("/status/images").valueStream())
                 .collect(Collectors.toMap(
                         image -> image.at("/names/0").asText(),
-                        image -> image.path("sizeBytes").asLong(),
+                        image -> image.path("names")
+                                        .valueStream()
+                                        .map(JsonNode::asText)
+                                        .anyMatch(isUsed)
+                                ? image.path("sizeBytes").asLong()
+                                : 0,
                         Math::max))
                 .values()
                 .stream()

@@ -22,6 +22,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.volumes.mount.MountMessage;
 import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.VolumeApi;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,10 +80,20 @@ final class HostProbe implements SshPrompt {
 
     /** Whether the user's SSH configuration or {@code known_hosts} has an entry for the address of a host. */
     boolean isFamiliar(Host host) {
+        SshLogin login = login(host);
+        return login.isKeyKnown() || !login.address().contains(host.address());
+    }
+
+    /** Whether the name of a host has an IP address, or the user's SSH configuration gives it another name. */
+    boolean resolves(Host host) {
+        return !login(host).address().contains(host.address())
+                || !new InetSocketAddress(host.address(), 0).isUnresolved();
+    }
+
+    private SshLogin login(Host host) {
         try (var ssh = new SshConnector(
                 SshUser.current(user.environment()), this, Map.of(), Optional.empty(), SshConnector.USUAL_LIMIT)) {
-            SshLogin login = ssh.login(host);
-            return login.isKeyKnown() || !login.address().contains(host.address());
+            return ssh.login(host);
         }
     }
 

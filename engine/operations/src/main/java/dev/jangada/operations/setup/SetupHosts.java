@@ -104,11 +104,16 @@ record SetupHosts(List<Result> results, List<HostSettings> added, List<String> n
         /** Prefers the name or address under which the user has connected to the node before. */
         private HostSettings host(Node node, HostProbe probe) {
             HostRole role = node.isControlPlane() ? HostRole.CONTROL_PLANE : HostRole.WORKER;
-            return Stream.concat(Stream.of(node.name()), node.addresses().stream())
+            List<HostSettings> familiar = Stream.concat(Stream.of(node.name()), node.addresses().stream())
                     .map(address -> host(node.name(), address, role))
                     .filter(host ->
                             probe.isFamiliar(SettingsHosts.of(List.of(host)).getFirst()))
+                    .toList();
+            return familiar.stream()
+                    .filter(host -> familiar.size() > 1
+                            && probe.resolves(SettingsHosts.of(List.of(host)).getFirst()))
                     .findFirst()
+                    .or(() -> familiar.stream().findFirst())
                     .orElseGet(() -> host(
                             node.name(), node.addresses().stream().findFirst().orElse(node.name()), role));
         }

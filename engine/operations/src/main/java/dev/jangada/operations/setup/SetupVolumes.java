@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.Interruption;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.access.ConfiguredRules;
 import dev.jangada.operations.access.jobs.JobNodes;
 import dev.jangada.operations.backup.BackupVolumes;
 import dev.jangada.problem.ByteSize;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +60,20 @@ record SetupVolumes(
                     && WorkerStorage.supports(cluster.repository().location())) {
                 notes.add(LocalizedMessage.of(SetupMessage.JOBS_COULD_BE_DIRECT));
             }
+        }
+        List<VolumeSurvey.Content> databases = survey.contents().stream()
+                .filter(content -> content.database().isPresent())
+                .toList();
+        if (!databases.isEmpty() && ConfiguredRules.of(cluster.settings()).isEmpty()) {
+            notes.add(LocalizedMessage.of(
+                    SetupMessage.COULD_BE_HOURLY,
+                    new ByteSize.Argument(databases.stream()
+                            .mapToLong(VolumeSurvey.Content::bytes)
+                            .sum()),
+                    databases.stream()
+                            .map(content -> content.copy().name().toString())
+                            .collect(Collectors.joining(
+                                    ", ", "applications: [{name: databases, every: 1h, pvcs: [", "]}]"))));
         }
         return new SetupVolumes(Optional.of(section), Optional.of(survey), detail, List.copyOf(notes), needsTest);
     }

@@ -16,9 +16,11 @@ import dev.jangada.operations.source.ClusterStateSource;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.operations.status.ExpectedProtection;
+import dev.jangada.operations.status.MissedIntervals;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
+import dev.jangada.volumes.store.MissedInterval;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeStore;
@@ -51,7 +53,7 @@ class ApplicationSchedulesTest {
 
     private static final String ORDERS = "shop/orders";
     private static final String PHOTOS = "shop/photos";
-    private static final String WEEKLY_PHOTOS = "{name: media, claims: [shop/photos], every: 7d}";
+    private static final String WEEKLY_PHOTOS = "{name: media, pvcs: [shop/photos], every: 7d}";
 
     @TempDir(factory = SimulatedLives.InMemory.class)
     Path folder;
@@ -79,7 +81,7 @@ class ApplicationSchedulesTest {
     }
 
     private static String orders(String keys) {
-        return "{name: orders, claims: [shop/orders], " + keys + "}";
+        return "{name: orders, pvcs: [shop/orders], " + keys + "}";
     }
 
     /** The timer fires after some time, in which the database has changed. */
@@ -241,7 +243,7 @@ class ApplicationSchedulesTest {
     }
 
     @Test
-    void aMissedIntervalIsNotifiedAndResolved() {
+    void aMissedIntervalIsNotifiedAndStaysInTheMonthlyReport() {
         life.choices.applications = orders("every: 1h") + ", " + WEEKLY_PHOTOS;
         after(Duration.ofMinutes(1));
         life.time.pass(Duration.ofMinutes(90));
@@ -254,6 +256,18 @@ class ApplicationSchedulesTest {
         assertThat(machine.monitor.problems().get("volumes")).contains("The interval of shop/orders is 1");
         life.cluster.unreachableHosts.clear();
         assertThat(after(Duration.ofMinutes(1)).exitCode()).isEqualTo(ExitCode.DONE);
+        List<Instant> around = times(ORDERS);
+
+        life.choices.applications = orders("every: 12h, retention: {keepLast: 1}");
+        days(9, 2);
+
+        assertThat(times(ORDERS)).doesNotContainAnyElementsOf(around);
+        List<MissedInterval> reported = read(
+                machine.disk,
+                (cluster, repository) -> new MissedIntervals(cluster, Machine.NAME, repository)
+                        .between(FakeTime.START, life.time.now()));
+        assertThat(reported)
+                .contains(new MissedInterval(ORDERS, Duration.ofHours(1), around.getFirst(), around.getLast()));
         assertIntact();
     }
 

@@ -32,7 +32,8 @@ class ClusterNodesTest {
     void kubeadmHasItsEtcdOnTheNodes() throws IOException {
         ClusterNodes found = ClusterNodes.of(
                 List.of(node("w1", "other", "192.0.2.2"), node("cp1", "node-role.kubernetes.io/master", "192.0.2.1")),
-                List.of(apiServer("cp1", "pki", "https://127.0.0.1:2379")));
+                List.of(apiServer("cp1", "pki", "https://127.0.0.1:2379")),
+                _ -> true);
 
         assertThat(found.nodes())
                 .containsExactly(
@@ -47,7 +48,8 @@ class ClusterNodesTest {
         ClusterNodes found = ClusterNodes.of(
                 List.of(node("cp1", "other", "192.0.2.1")),
                 List.of(apiServer(
-                        "cp1", "ssl", "https://192.0.2.1:2379,https://192.0.2.9:2379,https://[2001:db8::9]:2379")));
+                        "cp1", "ssl", "https://192.0.2.1:2379,https://192.0.2.9:2379,https://[2001:db8::9]:2379")),
+                _ -> true);
 
         assertThat(found.nodes().getFirst().isControlPlane()).isTrue();
         assertThat(found.externalEtcd()).containsExactly("192.0.2.9", "2001:db8::9");
@@ -55,8 +57,19 @@ class ClusterNodesTest {
     }
 
     @Test
+    void onlyImagesThatPodsUseCountTowardsTheirSize() throws IOException {
+        JsonNode node = Json.mapper().readTree("""
+                {"metadata": {"name": "w1"}, "status": {"nodeInfo": {"containerRuntimeVersion": "containerd://2.1.4"},
+                 "images": [{"names": ["shop@sha256:1", "shop:2"], "sizeBytes": 70}, {"names": ["shop:1"], "sizeBytes": 500}]}}
+                """);
+
+        assertThat(ClusterNodes.of(List.of(node), List.of(), "shop:2"::equals).imageBytes())
+                .hasValue(70);
+    }
+
+    @Test
     void anAddressThatIsAnOptionIsIgnored() throws IOException {
-        ClusterNodes found = ClusterNodes.of(List.of(node("w1", "other", "-oProxyCommand=true")), List.of());
+        ClusterNodes found = ClusterNodes.of(List.of(node("w1", "other", "-oProxyCommand=true")), List.of(), _ -> true);
 
         assertThat(found.nodes().getFirst().addresses()).containsExactly("203.0.113.1");
         assertThat(found.installer()).isEmpty();

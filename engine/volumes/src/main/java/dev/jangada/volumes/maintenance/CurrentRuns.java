@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -19,7 +19,7 @@ import java.util.TreeMap;
 final class CurrentRuns {
 
     private final VolumeRuns store;
-    private final SortedMap<VolumeName, VolumeRun.Interval> intervals = new TreeMap<>();
+    private final NavigableMap<VolumeName, VolumeRun.Interval> intervals = new TreeMap<>();
 
     CurrentRuns(VolumeRuns store) {
         this.store = store;

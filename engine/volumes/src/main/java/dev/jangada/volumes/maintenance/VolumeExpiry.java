@@ -15,6 +15,7 @@ import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Lineage;
+import dev.jangada.volumes.store.MissedInterval;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeHolds;
@@ -353,6 +354,10 @@ record VolumeExpiry(
         return runs.stream()
                 .filter(run -> run.time().isBefore(current)
                         && !last.equals(Optional.of(run))
+                        && (MissedInterval.in(run).isEmpty()
+                                || run.time()
+                                        .isBefore(
+                                                Retention.DEFAULT_EVIDENCE_KEPT.before(current.atZone(ZoneOffset.UTC))))
                         && !hasBackup(run.origin())
                         && !described.contains(run.origin().backup()))
                 .toList();

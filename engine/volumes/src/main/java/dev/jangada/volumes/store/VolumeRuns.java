@@ -68,8 +68,6 @@ public final class VolumeRuns {
 
     /**
      * As {@link #add(VolumeRun)}, for the run of the intervals in one namespace.
-     *
-     * @param run without a backup if it only says that the namespace has no such volume any more
      */
     public Optional<Problem> addOfApplication(VolumeRun run, String namespace) {
         // The status needs only the newest run of each interval.
@@ -82,6 +80,26 @@ public final class VolumeRuns {
         return add(run, List.of(), List.of(SCHEDULED_TAG, Tags.tag(Backup.OF_APPLICATION, namespace + "/" + longest)));
     }
 
+    /** As {@link #addOfApplication}, to say that a namespace has no such volume any more. */
+    public Optional<Problem> endApplication(String cluster, String namespace, String tool) {
+        return addOfApplication(empty(cluster, tool), namespace);
+    }
+
+    /** As {@link #add(VolumeRun)}, for a record that is kept for the monthly report, when the backups around those periods are gone. */
+    public Optional<Problem> addMissed(String cluster, List<MissedInterval> missed, String tool) {
+        return add(
+                empty(cluster, tool),
+                List.of(),
+                missed.stream().map(MissedInterval::tag).toList());
+    }
+
+    /** A run that has read no volume. */
+    private VolumeRun empty(String cluster, String tool) {
+        Instant now = repository.clock().instant();
+        var origin = new Origin(cluster, Optional.empty(), Optional.empty(), tool);
+        return new VolumeRun(origin, now, now, true, List.of(), List.of(), List.of(), Optional.empty());
+    }
+
     /**
      * Ends holds, with the record of a run that has read no volume.
      *
@@ -90,10 +108,8 @@ public final class VolumeRuns {
      * @throws Problem if the record cannot be stored
      */
     public Optional<Problem> accept(String cluster, List<Hold> holds, boolean withFailures, String tool) {
-        Instant now = repository.clock().instant();
-        var origin = new Origin(cluster, Optional.empty(), Optional.empty(), tool);
         return add(
-                new VolumeRun(origin, now, now, true, List.of(), List.of(), List.of(), Optional.empty()),
+                empty(cluster, tool),
                 holds,
                 withFailures || areFailuresAccepted(list(Optional.of(cluster)))
                         ? List.of(FAILURES_ACCEPTED_TAG)
@@ -282,7 +298,7 @@ public final class VolumeRuns {
             return origin.equals(images.origin()) && tags.contains(Tags.tag(IMAGES_KEY, images.tree()));
         }
 
-        /** Whether it only records that holds were accepted. */
+        /** Whether it only records that holds were accepted, or that intervals were missed. */
         public boolean isAcceptance() {
             return origin.backup().isEmpty() && isLimited && application().isEmpty();
         }

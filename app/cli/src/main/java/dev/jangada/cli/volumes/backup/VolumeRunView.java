@@ -55,7 +55,11 @@ public final class VolumeRunView implements VolumeListener {
         if (done.isEmpty()) {
             restart();
         }
+        boolean isNew = !done.containsKey(name);
         doneBytes += bytes - Objects.requireNonNullElse(done.put(name, bytes), 0L);
+        if (isNew) {
+            showCount();
+        }
         totalBytes += expected - Objects.requireNonNullElse(total.put(name, expected), 0L);
         line.at(doneBytes, totalBytes);
     }
@@ -64,11 +68,11 @@ public final class VolumeRunView implements VolumeListener {
     public synchronized void finished(VolumeName name) {
         progress(name, done.getOrDefault(name, 0L), 0);
         finished++;
-        showCount();
         total.remove(name);
         if (done.remove(name) != null && done.isEmpty()) {
             restart();
         }
+        showCount();
     }
 
     /** Counts from zero whenever no volume is being read, so that waiting for snapshots and Pods does not lower the rate. */
@@ -80,7 +84,12 @@ public final class VolumeRunView implements VolumeListener {
     }
 
     private void showCount() {
-        line.name(terminal.text(VolumeTextMessage.PROGRESS_VOLUMES, Math.min(finished + 1, volumes), volumes));
+        String count = terminal.text(VolumeTextMessage.PROGRESS_VOLUMES, Math.min(finished + 1, volumes), volumes);
+        line.name(done.keySet().stream()
+                .sorted()
+                .findFirst()
+                .map(name -> count + " (" + Terminal.printable(name.toString()) + ")")
+                .orElse(count));
     }
 
     @Override
