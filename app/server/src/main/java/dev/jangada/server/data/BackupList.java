@@ -12,7 +12,6 @@ import dev.jangada.operations.repository.contents.BackupListing;
 import dev.jangada.operations.repository.contents.BackupState;
 import dev.jangada.operations.repository.contents.BrowseRepository;
 import dev.jangada.operations.repository.contents.KeptBackups;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -82,13 +81,11 @@ public record BackupList(
                 .anyMatch(listed -> listed.backup().id().equals(backup.id()) && listed.state() == BackupState.PARTIAL);
     }
 
-    /** Whether a restore of one of these backups, or of a moment after it, has succeeded since a time. */
-    public boolean hasRestoreSince(Instant time) {
-        return backups.stream()
-                .flatMap(backup -> backup.restore().stream())
-                .anyMatch(restore -> restore.kind() == Evidence.Kind.RESTORE
-                        && restore.good()
-                        && restore.begun().isAfter(time));
+    /** The restores that have succeeded. */
+    public List<EvidenceEntry> restores() {
+        return evidence.stream()
+                .filter(entry -> entry.kind() == Evidence.Kind.RESTORE && entry.good())
+                .toList();
     }
 
     /** The backup that {@code latest} means on the command line; one of some objects only gives way to one of all. */

@@ -14,6 +14,7 @@ import dev.jangada.operations.continuous.incident.Incidents;
 import dev.jangada.operations.recover.procedure.ProcedureFinder;
 import dev.jangada.operations.repository.contents.BackupListing;
 import dev.jangada.operations.repository.contents.BrowseRepository;
+import dev.jangada.operations.repository.contents.NewestStates;
 import dev.jangada.operations.repository.contents.VolumeInventory;
 import dev.jangada.operations.schedule.PauseSchedule;
 import dev.jangada.operations.source.PointInTime;
@@ -67,6 +68,7 @@ public final class ClusterData implements AutoCloseable {
     private final CachedValue<ClusterStatus> status;
     private final CachedValue<BackupList> backups;
     private final CachedValue<VolumeInventory> volumes;
+    private final CachedValue<NewestStates.Namespaces> namespaces;
     private final CachedValue<Long> repositoryBytes;
     private final RecordedChanges changes;
     private final CachedValue<Optional<ProcedureProgress<ProcedurePlan>>> recovery;
@@ -96,6 +98,10 @@ public final class ClusterData implements AutoCloseable {
                 threads,
                 partly -> BackupList.of(new BrowseRepository(served.silent(), sameRepository()), name, sizes));
         this.volumes = new CachedValue<>(clock, threads, _ -> readVolumes());
+        this.namespaces = new CachedValue<>(
+                clock,
+                threads,
+                _ -> newest().namespaces(moment -> inTurn(() -> sources.open(SourceName.parse(moment)))));
         this.repositoryBytes =
                 new CachedValue<>(clock, threads, partly -> repository.get().packBytes());
         this.changes =
@@ -346,6 +352,7 @@ public final class ClusterData implements AutoCloseable {
         status.expire();
         backups.expire();
         volumes.expire();
+        namespaces.expire();
     }
 
     /** The address of the API server, once it has answered. */
@@ -358,6 +365,16 @@ public final class ClusterData implements AutoCloseable {
 
     public CachedValue<BackupList> backups() {
         return backups;
+    }
+
+    /** Lists what is stored of the cluster now. */
+    public NewestStates newest() {
+        return new NewestStates(browse(), name);
+    }
+
+    /** The newest stored state of each namespace. */
+    CachedValue<NewestStates.Namespaces> namespaces() {
+        return namespaces;
     }
 
     /** The PVCs of the cluster and their backups. */

@@ -15,7 +15,6 @@ import static dev.jangada.server.html.Html.when;
 import dev.jangada.backup.incident.Incident;
 import dev.jangada.backup.incident.IncidentMessage;
 import dev.jangada.backup.incident.LogSummary;
-import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.RecordedChanges;
 import dev.jangada.server.frame.LocaleFormat;
@@ -26,7 +25,6 @@ import dev.jangada.server.html.Address;
 import dev.jangada.server.html.Html;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The mass deletions in a log, each with links to restore its last good moment. */
@@ -37,15 +35,6 @@ public record IncidentList(LocaleFormat format, ClusterData data, LogSummary sum
 
     /** More names would not fit into an address; the form then lists the namespaces that differ. */
     private static final int MAX_LINKED_NAMES = 50;
-
-    /** The incidents that no restore has followed, newest first. */
-    public List<Incident> unhandled(Optional<BackupList> backups) {
-        return summary.incidents().stream()
-                .filter(incident -> summary.restored(incident).isEmpty())
-                .filter(incident -> backups.filter(list -> list.hasRestoreSince(incident.started()))
-                        .isEmpty())
-                .toList();
-    }
 
     /**
      * The note on the overview about the newest of some incidents.

@@ -4,6 +4,7 @@ import dev.jangada.backup.incident.Incident;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.FindingType;
 import dev.jangada.backup.status.MissingObjects;
+import dev.jangada.operations.repository.contents.OpenIncidents;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.server.data.BackupList;
 import dev.jangada.server.html.Html;
@@ -12,15 +13,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The newest mass deletion that no restore has followed. The status finds the same loss by comparing the cluster with a backup, and the
+ * The newest mass deletion whose objects are not back. The status finds the same loss by comparing the cluster with a backup, and the
  * overview shows it only once.
  *
  * @param unhandled newest first; not empty
  */
 record MassDeletion(IncidentList list, List<Incident> unhandled) {
 
-    static Optional<MassDeletion> in(IncidentList list, Optional<BackupList> backups) {
-        return Optional.of(list.unhandled(backups))
+    static Optional<MassDeletion> in(IncidentList list, Optional<BackupList> backups, Optional<ClusterStatus> status) {
+        return Optional.of(OpenIncidents.of(
+                                list.summary(),
+                                backups.map(BackupList::restores).orElse(List.of()),
+                                status.flatMap(ClusterStatus::missing))
+                        .all())
                 .filter(found -> !found.isEmpty())
                 .map(found -> new MassDeletion(list, found));
     }

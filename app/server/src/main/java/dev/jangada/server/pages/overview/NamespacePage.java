@@ -5,6 +5,7 @@ import static dev.jangada.server.frame.PageParts.button;
 import static dev.jangada.server.frame.PageParts.command;
 import static dev.jangada.server.frame.PageParts.head;
 import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.section;
 import static dev.jangada.server.frame.PageParts.sheet;
 import static dev.jangada.server.frame.Tables.columns;
 import static dev.jangada.server.frame.Tables.rowHead;
@@ -21,18 +22,24 @@ import static dev.jangada.server.html.Html.when;
 import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.holds.Hold;
+import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.kube.model.ObjectSource;
+import dev.jangada.operations.repository.contents.NamespaceProtection;
+import dev.jangada.operations.repository.contents.NamespaceProtection.Presence;
+import dev.jangada.operations.repository.contents.NewestStates.Stored;
 import dev.jangada.operations.repository.contents.VolumeInventory;
 import dev.jangada.restore.source.HelmRevision;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.NamespaceContents;
-import dev.jangada.server.data.NamespaceProtection;
-import dev.jangada.server.data.NamespaceProtection.NewestState;
-import dev.jangada.server.data.NamespaceProtection.State;
+import dev.jangada.server.frame.CheckAgain;
+import dev.jangada.server.frame.FindingList;
+import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Note;
 import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageContext;
+import dev.jangada.server.frame.ProtectionTable;
 import dev.jangada.server.frame.Section;
 import dev.jangada.server.frame.StatePages;
 import dev.jangada.server.html.Address;
@@ -40,6 +47,7 @@ import dev.jangada.server.html.Html;
 import dev.jangada.server.pages.backups.BackupLabels;
 import dev.jangada.server.pages.backups.CreatePage;
 import dev.jangada.server.pages.volumes.VolumeLabels;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,10 +57,14 @@ import java.util.stream.Stream;
  * One namespace: its releases, workloads and volumes, what protects each, and the ways to restore and copy it.
  *
  * @param isReachable whether the cluster responds; if not, the page shows what the backup has
- * @param isDoubtful whether the newest backup is too old, damaged or has failed its drill
+ * @param checked when the status was checked
  */
 record NamespacePage(
-        ClusterData data, PageContext context, NamespaceProtection namespace, boolean isReachable, boolean isDoubtful) {
+        ClusterData data,
+        PageContext context,
+        NamespaceProtection namespace,
+        boolean isReachable,
+        Optional<Instant> checked) {
 
     /** The longest name of a namespace. */
     private static final int MAX_NAME_LENGTH = 63;
@@ -69,47 +81,89 @@ record NamespacePage(
                 Section.OVERVIEW,
                 head(
                         breadcrumb(NamespacesPage.ADDRESS, OverviewMessage.BY_NAMESPACE),
-                        headline(drilled),
-                        namespace.newest().map(this::actions)),
+                        headline(),
+                        namespace.newest().map(this::actions),
+                        CheckAgain.line(context.format(), Section.namespace(name), checked, false)),
                 when(!isReachable, Note.PLAIN.paragraph(OverviewMessage.NAMESPACE_FROM_BACKUP)),
+                doubts(context.format(), List.of(namespace)),
                 namespace.deletion().map(this::deletion),
                 StatePages.part(OverviewMessage.NAMESPACE_UNREADABLE, () -> contents(drilled)),
                 namespace
-                        .newest()
+                        .toRestore()
                         .map(state -> command(
                                 data.commandLine("restore", "--from", state.source(), "-n", name, "--dry-run"))));
     }
 
-    private Html headline(List<WorkloadRecord> drilled) {
+    /** The mark of a namespace that is backed up. */
+    static Mark mark(NamespaceProtection namespace) {
+        return namespace.needsAttention() ? Mark.WARN : namespace.isProtected() ? Mark.OK : Mark.UNKNOWN;
+    }
+
+    /** Why some namespaces are not green, each reason once. */
+    static Html doubts(LocaleFormat format, List<NamespaceProtection> namespaces) {
+        List<StatusFinding> findings = namespaces.stream()
+                .flatMap(one -> one.findings().stream())
+                .distinct()
+                .toList();
+        return Html.all(
+                when(!findings.isEmpty(), section("findings", OverviewMessage.NEXT, FindingList.of(format, findings))),
+                namespaces.stream()
+                        // Its finding says the same.
+                        .filter(one -> one.findings().stream()
+                                .noneMatch(finding -> finding.area() == StatusFinding.Area.OBJECTS))
+                        .flatMap(one -> one.incident().stream())
+                        .distinct()
+                        .map(incident -> Note.WARN.paragraph(link(Section.CHANGES.address(), incident.title()))),
+                namespaces.stream()
+                        .flatMap(one -> one.off().stream())
+                        .distinct()
+                        .map(layer -> Note.PLAIN.paragraph(Html.all(
+                                layer == Layer.SCHEDULE
+                                        ? OverviewMessage.SCHEDULE_IS_OFF
+                                        : OverviewMessage.VOLUMES_ARE_OFF,
+                                " ",
+                                link(
+                                        Section.OVERVIEW.address().at(ProtectionTable.ID),
+                                        OverviewMessage.SEE_HOW_TO_TURN_ON)))));
+    }
+
+    private Html headline() {
         String name = namespace.name();
         return switch (namespace.objects()) {
             case DELETED -> Mark.WARN.headline(text(OverviewMessage.NAMESPACE_IS_DELETED, name));
             case EXCLUDED -> Mark.GONE.headline(text(OverviewMessage.NAMESPACE_IS_EXCLUDED, name));
             case NOT_BACKED_UP -> Mark.NONE.headline(text(OverviewMessage.NAMESPACE_HAS_NO_BACKUP, name));
             case BACKED_UP ->
-                !namespace.isProtected() || isDoubtful || drilled.stream().anyMatch(WorkloadRecord::hasFailed)
-                        ? Mark.WARN.headline(text(OverviewMessage.NAMESPACE_NEEDS_ATTENTION, name))
-                        : (isReachable ? Mark.OK : Mark.UNKNOWN)
-                                .headline(text(OverviewMessage.NAMESPACE_IS_BACKED_UP, name));
+                mark(namespace)
+                        .headline(text(
+                                namespace.needsAttention()
+                                        ? OverviewMessage.NAMESPACE_NEEDS_ATTENTION
+                                        : OverviewMessage.NAMESPACE_IS_BACKED_UP,
+                                name));
         };
     }
 
-    private Html actions(NewestState state) {
+    private Html actions(Stored state) {
         String name = namespace.name();
         String copy = name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH - COPY_SUFFIX.length())) + COPY_SUFFIX;
-        Address restore = restore(namespace, state);
+        Optional<Stored> earlier = namespace.beforeLoss().filter(before -> !before.equals(state));
         return Html.all(
                 p(
                         text(OverviewMessage.NAMESPACE_NEWEST, context.format().exactMoment(state.time())),
-                        when(
-                                isDoubtful,
+                        earlier.map(before -> Html.all(
                                 " ",
-                                link(Section.OVERVIEW.address(), OverviewMessage.NAMESPACE_DOUBTFUL_BACKUP))),
+                                text(
+                                        OverviewMessage.NAMESPACE_BEFORE_LOSS,
+                                        context.format().exactMoment(before.time()))))),
                 tag(
                         "p.actions",
-                        tag("a.button.main", attr("href", restore), OverviewMessage.NAMESPACE_PLAN_RESTORE),
+                        tag(
+                                "a.button.main",
+                                attr("href", restore(namespace, earlier.orElse(state))),
+                                OverviewMessage.NAMESPACE_PLAN_RESTORE),
                         button(
-                                restore.with("into", copy)
+                                restore(namespace, state)
+                                        .with("into", copy)
                                         .with("new-volumes", "1")
                                         .with("stopped", "1"),
                                 OverviewMessage.NAMESPACE_PLAN_COPY),
@@ -122,11 +176,11 @@ record NamespacePage(
     }
 
     /** The first step of a restore, with the namespace selected. */
-    static Address restore(NamespaceProtection namespace, NewestState state) {
+    static Address restore(NamespaceProtection namespace, Stored state) {
         return Section.RESTORE.address().with("from", state.source()).with("namespace", namespace.name());
     }
 
-    static Html state(State objects) {
+    static Html state(Presence objects) {
         return switch (objects) {
             case BACKED_UP -> Mark.OK.with(OverviewMessage.NAMESPACE_BACKED_UP);
             case NOT_BACKED_UP -> Mark.NONE.with(OverviewMessage.NAMESPACE_NOT_BACKED_UP);
@@ -145,10 +199,10 @@ record NamespacePage(
                                         OverviewMessage.NAMESPACE_HELD_FACT,
                                         context.format().moment(copy.time())),
                                 when(
-                                        namespace.objects() != State.DELETED,
+                                        namespace.objects() != Presence.DELETED,
                                         " ",
                                         link(
-                                                restore(namespace, new NewestState(copy.source(), copy.time())),
+                                                restore(namespace, new Stored(copy.source(), copy.time())),
                                                 OverviewMessage.NAMESPACE_PLAN_RESTORE)))),
                 CreatePage.acceptButton(context, hold, OverviewMessage.NAMESPACE_ACCEPT));
     }
@@ -157,7 +211,7 @@ record NamespacePage(
         NamespaceContents stored =
                 namespace.newest().map(state -> read(data.open(state.source()))).orElse(NamespaceContents.NONE);
         NamespaceContents shown =
-                isReachable && namespace.objects() != State.DELETED ? read(data.openCluster()) : stored;
+                isReachable && namespace.objects() != Presence.DELETED ? read(data.openCluster()) : stored;
         return Html.all(releases(shown, stored), workloads(shown, stored, drilled), volumes(shown));
     }
 
@@ -170,7 +224,7 @@ record NamespacePage(
     private Html inBackup(boolean isStored) {
         return isStored
                 ? Mark.OK.with(OverviewMessage.OBJECTS_BACKED_UP)
-                : state(namespace.objects() == State.EXCLUDED ? State.EXCLUDED : State.NOT_BACKED_UP);
+                : state(namespace.objects() == Presence.EXCLUDED ? Presence.EXCLUDED : Presence.NOT_BACKED_UP);
     }
 
     private Html releases(NamespaceContents shown, NamespaceContents stored) {
@@ -184,7 +238,7 @@ record NamespacePage(
                     td(saved.filter(other -> other.number() != release.number())
                             .map(other -> Mark.PARTIAL.with(text(OverviewMessage.RELEASE_OLDER, other.number())))
                             .orElseGet(() -> inBackup(saved.isPresent()))),
-                    td(saved.flatMap(_ -> namespace.newest())
+                    td(saved.flatMap(_ -> namespace.toRestore())
                             .map(state -> link(
                                     restore(namespace, state).with("release", release.release()),
                                     OverviewMessage.NAMESPACE_RESTORE))));

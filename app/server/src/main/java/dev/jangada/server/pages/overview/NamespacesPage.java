@@ -20,12 +20,14 @@ import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
-import dev.jangada.operations.repository.contents.BackupState;
+import dev.jangada.backup.status.ClusterStatus;
+import dev.jangada.operations.repository.contents.NamespaceProtection;
+import dev.jangada.operations.repository.contents.NamespaceProtection.Presence;
+import dev.jangada.operations.repository.contents.NewestStates;
 import dev.jangada.operations.repository.contents.VolumeInventory;
-import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.ClusterData;
-import dev.jangada.server.data.ListedBackup;
-import dev.jangada.server.data.NamespaceProtection;
+import dev.jangada.server.data.NamespaceList;
+import dev.jangada.server.frame.CheckAgain;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Note;
@@ -36,54 +38,52 @@ import dev.jangada.server.frame.Section;
 import dev.jangada.server.html.Address;
 import dev.jangada.server.html.Html;
 import dev.jangada.server.login.Role;
-import dev.jangada.server.pages.backups.BackupLabels;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The protection of each namespace: whether the newest backup has its objects, and its volumes. */
+/** The protection of each namespace: whether its objects and volumes are stored, and what the status has against it. */
 public record NamespacesPage(ClusterData data) implements PageHandler {
     static final Address ADDRESS = Address.of("namespaces");
 
-    private static final Duration CACHE_TTL = Duration.ofSeconds(30);
+    private static final Duration STATUS_TIMEOUT = Duration.ofMinutes(2);
     private static final int MAX_NAMED_VOLUMES = 5;
 
     @Override
     public Optional<Page> page(PageContext context) {
         data.requireRepository();
         LocaleFormat format = context.format();
-        BackupList list = data.backups().require(data.recently(CACHE_TTL));
-        VolumeInventory inventory = data.volumes().require(data.recently(CACHE_TTL));
-        Optional<ListedBackup> newest = list.backups().stream()
-                .filter(one -> list.latest().filter(one.backup()::equals).isPresent())
-                .findFirst();
-        boolean isKnown = inventory.clusterUnknown().isEmpty();
-        List<NamespaceProtection> namespaces = NamespaceProtection.of(data, list, inventory);
+        Instant earliest = CheckAgain.earliest(context);
+        NamespaceList list = NamespaceList.read(
+                data,
+                earliest,
+                STATUS_TIMEOUT,
+                OverviewPage.shownTo(context),
+                () -> data.volumes().require(earliest).volumes());
+        boolean isReachable = list.known().live().isPresent();
+        Optional<Instant> checked = list.known().status().map(ClusterStatus::at);
         List<String> path = context.request().path();
         if (path.size() > 1) {
-            return namespaces.stream()
-                    .filter(one -> path.size() == 2 && one.name().equals(path.getLast()))
-                    .findFirst()
-                    .map(one -> new NamespacePage(data, context, one, isKnown, isDoubtful(format, newest)).page());
+            return list.find(path.getLast())
+                    .filter(_ -> path.size() == 2)
+                    .map(one -> new NamespacePage(data, context, one, isReachable, checked).page());
         }
-        long good = namespaces.stream().filter(NamespaceProtection::isProtected).count();
-        long total = namespaces.stream()
-                .filter(one -> one.objects() != NamespaceProtection.State.DELETED)
-                .count();
-        Mark mark = good < total || isDoubtful(format, newest) ? Mark.WARN : isKnown ? Mark.OK : Mark.UNKNOWN;
+        List<NamespaceProtection> namespaces = list.all();
+        NewestStates.Namespaces stored = list.known().stored();
         return Optional.of(Page.of(
                 OverviewMessage.BY_NAMESPACE,
                 Section.OVERVIEW,
                 head(
                         breadcrumb(Section.OVERVIEW.address(), OverviewMessage.TITLE),
-                        mark.headline(text(OverviewMessage.NAMESPACES_HEADLINE, good, total)),
-                        newest.map(one -> p(
-                                text(
-                                        OverviewMessage.NAMESPACES_BACKUP,
-                                        format.age(one.backup().time())),
-                                " ",
-                                link(Section.backup(one.backup()), BackupLabels.of(one))))),
-                when(!isKnown, Note.PLAIN.paragraph(OverviewMessage.NAMESPACES_UNKNOWN)),
+                        headline(namespaces),
+                        stored.recorded()
+                                .or(stored::latest)
+                                .map(state ->
+                                        p(text(OverviewMessage.NAMESPACES_NEWEST, format.exactMoment(state.time())))),
+                        CheckAgain.line(format, ADDRESS, checked, false)),
+                when(!isReachable, Note.PLAIN.paragraph(OverviewMessage.NAMESPACES_UNKNOWN)),
+                NamespacePage.doubts(format, namespaces),
                 tag(
                         "section.sheet",
                         attr("aria-label", format.text(OverviewMessage.BY_NAMESPACE)),
@@ -104,26 +104,38 @@ public record NamespacesPage(ClusterData data) implements PageHandler {
                                                 tag("td.whole", volumes(one))))))));
     }
 
-    private boolean isDoubtful(LocaleFormat format, Optional<ListedBackup> newest) {
-        return newest.filter(one -> one.state() != BackupState.DAMAGED
-                        && one.failedDrill().isEmpty()
-                        && !data.maxAge().isExceeded(one.backup().time(), format.now()))
-                .isEmpty();
+    private static Html headline(List<NamespaceProtection> namespaces) {
+        long doubtful =
+                namespaces.stream().filter(NamespaceProtection::needsAttention).count();
+        if (doubtful > 0) {
+            return Mark.WARN.headline(text(OverviewMessage.NAMESPACES_NEED_ATTENTION, doubtful, namespaces.size()));
+        }
+        long stored = namespaces.stream()
+                .filter(one -> one.objects() == Presence.BACKED_UP)
+                .count();
+        return (stored > 0 && namespaces.stream().allMatch(NamespaceProtection::isProtected) ? Mark.OK : Mark.UNKNOWN)
+                .headline(text(OverviewMessage.NAMESPACES_HEADLINE, stored, namespaces.size()));
     }
 
     private static Html objects(PageContext context, NamespaceProtection namespace) {
         return Html.all(
-                NamespacePage.state(namespace.objects()),
+                namespace.objects() == Presence.BACKED_UP
+                        ? NamespacePage.mark(namespace)
+                                .with(
+                                        namespace.needsAttention()
+                                                ? OverviewMessage.NAMESPACE_ATTENTION
+                                                : OverviewMessage.NAMESPACE_BACKED_UP)
+                        : NamespacePage.state(namespace.objects()),
                 namespace
-                        .newest()
-                        .filter(_ -> namespace.objects() == NamespaceProtection.State.DELETED && context.may(Role.VIEW))
+                        .beforeLoss()
+                        .filter(_ -> namespace.needsAttention() && context.may(Role.VIEW))
                         .map(state -> Html.all(
                                 " ",
                                 link(NamespacePage.restore(namespace, state), OverviewMessage.NAMESPACE_RESTORE))));
     }
 
     private static Html volumes(NamespaceProtection namespace) {
-        if (namespace.objects() == NamespaceProtection.State.DELETED) {
+        if (namespace.objects() == Presence.DELETED) {
             long stored = namespace.volumes().stream()
                     .filter(volume -> !volume.copies().isEmpty())
                     .count();

@@ -1,6 +1,7 @@
 package dev.jangada.server.pages.overview;
 
 import static dev.jangada.server.frame.Forms.*;
+import static dev.jangada.server.frame.Forms.labelFor;
 import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.frame.PageParts.command;
 import static dev.jangada.server.frame.PageParts.commandIfLost;
@@ -79,7 +80,9 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                 backups.map(_ -> data.changes().recent().since(earliest, BACKUP_LIST_TIMEOUT));
         Optional<MassDeletion> incident = changes.flatMap(CachedValue.Known::value)
                 .flatMap(summary -> MassDeletion.in(
-                        new IncidentList(format, data, summary), backups.flatMap(CachedValue.Known::value)));
+                        new IncidentList(format, data, summary),
+                        backups.flatMap(CachedValue.Known::value),
+                        status.value()));
         boolean isBeingRead = status.isBeingRead()
                 || changes.filter(CachedValue.Known::isBeingRead).isPresent()
                 || backups.filter(CachedValue.Known::isBeingRead).isPresent();
@@ -100,7 +103,7 @@ public record OverviewPage(ClusterData data) implements PageHandler {
             Optional<MassDeletion> incident,
             boolean isBeingRead) {
         LocaleFormat format = context.format();
-        UnaryOperator<ClusterStatus> shown = context.may(Role.VIEW) ? UnaryOperator.identity() : QuotedErrors::hiddenIn;
+        UnaryOperator<ClusterStatus> shown = shownTo(context);
         Optional<BackupList> list = backups.flatMap(CachedValue.Known::value);
         if (known.problem().isPresent()) {
             return Html.all(
@@ -155,6 +158,11 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                 isBeingRead || list.isEmpty() ? Html.NONE : find(),
                 backups.map(nights -> StatePages.part(OverviewMessage.WEEKS, () -> nights(format, nights))),
                 isDown ? commandIfLost(command) : command(command));
+    }
+
+    /** Changes a status to what a user may see. */
+    static UnaryOperator<ClusterStatus> shownTo(PageContext context) {
+        return context.may(Role.VIEW) ? UnaryOperator.identity() : QuotedErrors::hiddenIn;
     }
 
     private Html protection(LocaleFormat format, ClusterStatus status, List<Hold> holds) {

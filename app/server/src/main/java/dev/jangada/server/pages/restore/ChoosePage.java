@@ -2,6 +2,7 @@ package dev.jangada.server.pages.restore;
 
 import static dev.jangada.server.frame.Forms.*;
 import static dev.jangada.server.frame.Forms.form;
+import static dev.jangada.server.frame.Forms.labelFor;
 import static dev.jangada.server.frame.Forms.textField;
 import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.frame.PageParts.bullets;
@@ -29,10 +30,9 @@ import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
-import dev.jangada.backup.format.Backup;
-import dev.jangada.backup.holds.Hold;
-import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.operations.repository.contents.BackupState;
+import dev.jangada.operations.repository.contents.NamespaceProtection;
+import dev.jangada.operations.repository.contents.NewestStates;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceName.StoredBackup;
 import dev.jangada.problem.Problem;
@@ -42,6 +42,8 @@ import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.ListedBackup;
 import dev.jangada.server.data.NamespaceDifferences;
+import dev.jangada.server.data.NamespaceList;
+import dev.jangada.server.frame.CheckAgain;
 import dev.jangada.server.frame.FindingList;
 import dev.jangada.server.frame.FormAnswer;
 import dev.jangada.server.frame.LocaleFormat;
@@ -64,6 +66,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -74,6 +77,11 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
 
     private static final int MAX_OFFERED_BACKUPS = 3;
     private static final int MAX_EARLIER_RESTORES = 10;
+    private static final int MAX_LOSSES = 10;
+
+    /** A check of hosts that are down must not delay a restore. */
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
+
     private static final Duration BACKUP_LIST_TTL = Duration.ofSeconds(60);
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(5);
 
@@ -113,6 +121,13 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
     private Page page(PageContext context, RestoreChoice chosen, boolean isNothing) {
         LocaleFormat format = context.format();
         data.requireRepository();
+        Optional<NamespaceList> namespaces = namespaceList(context);
+        String source = chosen.from().isEmpty()
+                ? namespaces
+                        .flatMap(list -> usual(list, chosen))
+                        .filter(data::has)
+                        .orElse("")
+                : chosen.from();
         var known = data.backups().since(data.recently(BACKUP_LIST_TTL), READ_TIMEOUT);
         known.problem().ifPresent(problem -> {
             throw problem;
@@ -121,7 +136,7 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
         List<ListedBackup> good = all.stream()
                 .filter(one -> one.state() != BackupState.DAMAGED && !one.isMisdated())
                 .toList();
-        Optional<Offer> wanted = wanted(all, chosen.from());
+        Optional<Offer> wanted = wanted(all, source);
         Html title = text(RestorePageMessage.CHOOSE_TITLE);
         if (good.isEmpty() && wanted.isEmpty()) {
             return Page.of(
@@ -131,7 +146,10 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                     command(data.commandLine("backup", "create")),
                     earlier(format));
         }
-        Offer from = wanted.orElseGet(() -> usual(good));
+        Offer from = wanted.orElseGet(() -> Offer.of(good.stream()
+                .filter(one -> one.backup().hasAllObjects())
+                .findFirst()
+                .orElse(good.getFirst())));
         Stream<ListedBackup> named = good.stream()
                 .filter(one -> one.pin().isPresent() || !one.backup().tags().isEmpty());
         var offered = new ArrayList<>(
@@ -139,6 +157,11 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                         .distinct()
                         .map(Offer::of)
                         .toList());
+        namespaces
+                .flatMap(list -> list.known().stored().recorded())
+                .flatMap(end -> wanted(all, end.source()))
+                .filter(end -> !offered.contains(end))
+                .ifPresent(offered::addFirst);
         if (!offered.contains(from)) {
             offered.add(from.moment().isPresent() ? 0 : offered.size(), from);
         }
@@ -150,7 +173,7 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                         h1(title),
                         p(RestorePageMessage.CHOOSE_HINT),
                         FindingList.clusterChange(known.value().flatMap(BackupList::clusterChange))),
-                deletions(format, known.value().orElseThrow(), from),
+                namespaces.map(list -> deletions(format, list, from)),
                 isNothing ? Note.WARN.alert(whyNotPlanned(chosen)) : Html.NONE,
                 form(
                         context,
@@ -174,31 +197,54 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
         return chosen.hasValidTarget() ? RestorePageMessage.CHOOSE_SOMETHING : RestorePageMessage.CHOOSE_ONE_NAMESPACE;
     }
 
-    /** The newest backup lacks what was deleted before it, so the comparison with it does not show that. */
-    private static Html deletions(LocaleFormat format, BackupList list, Offer from) {
-        List<Hold> holds = list.holds().stream()
-                .filter(hold -> hold.namespace().isPresent()
-                        && hold.copy()
-                                .filter(copy -> copy.time().isBefore(from.time()))
-                                .isPresent())
+    /** Empty if the newest backup cannot be read. The comparison then says why, and offers the others. */
+    private Optional<NamespaceList> namespaceList(PageContext context) {
+        try {
+            return Optional.of(NamespaceList.read(
+                    data, CheckAgain.earliest(context), STATUS_TIMEOUT, UnaryOperator.identity(), List::of));
+        } catch (Problem unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * What the page of a single namespace restores. Without one, the state before the latest loss, or else the newest backup: the last recorded
+     * moment hardly differs from the cluster.
+     */
+    private static Optional<String> usual(NamespaceList list, RestoreChoice chosen) {
+        return Optional.of(chosen.namespaces())
+                .filter(names -> names.size() == 1)
+                .flatMap(names -> list.find(names.getFirst()))
+                .flatMap(one -> chosen.targetNamespace().isEmpty() ? one.toRestore() : one.newest())
+                .or(() -> Stream.concat(
+                                list.known().stored().latest().stream(),
+                                list.withLosses().stream().flatMap(one -> one.beforeLoss().stream()))
+                        .max(NewestStates.Stored.BY_TIME))
+                .map(NewestStates.Stored::source);
+    }
+
+    /** A plan has one source, so the losses that need another one get a link. */
+    private static Html deletions(LocaleFormat format, NamespaceList list, Offer from) {
+        List<NamespaceProtection> others = list.withLosses().stream()
+                .filter(one -> !one.beforeLoss().orElseThrow().source().equals(from.source()))
+                .limit(MAX_LOSSES)
                 .toList();
         return when(
-                !holds.isEmpty(),
-                Note.PLAIN.section("deleted", RestorePageMessage.DELETED_EARLIER, bullets(holds, hold -> {
-                    String namespace = hold.namespace().orElseThrow();
-                    Hold.Copy copy = hold.copy().orElseThrow();
+                !others.isEmpty(),
+                Note.PLAIN.section("deleted", RestorePageMessage.DELETED_EARLIER, bullets(others, one -> {
+                    NewestStates.Stored before = one.beforeLoss().orElseThrow();
                     return Html.all(
                             text(
-                                    hold.reason() == HoldReason.NAMESPACE_DELETED
+                                    one.objects() == NamespaceProtection.Presence.DELETED
                                             ? RestorePageMessage.DELETED_NAMESPACE
                                             : RestorePageMessage.DELETED_OBJECTS,
-                                    namespace),
+                                    one.name()),
                             " ",
                             link(
                                     RestoreAddress.choose()
-                                            .with(ChoiceForm.FROM, copy.source())
-                                            .with(ChoiceForm.NAMESPACE, namespace),
-                                    text(RestorePageMessage.RESTORE_FROM_BEFORE, format.moment(copy.time()))));
+                                            .with(ChoiceForm.FROM, before.source())
+                                            .with(ChoiceForm.NAMESPACE, one.name()),
+                                    text(RestorePageMessage.RESTORE_FROM_BEFORE, format.moment(before.time()))));
                 })));
     }
 
@@ -210,19 +256,6 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                         ? Offer.of(one)
                         : new Offer(source, one, data.changes().timeOf(source, one.backup())))
                 .findFirst();
-    }
-
-    /** The backup that {@code latest} means for the command; if it has failed its drill, the newest that has not. */
-    private static Offer usual(List<ListedBackup> good) {
-        Optional<Backup> latest = Backup.latest(good.stream()
-                        .filter(one -> one.failedDrill().isEmpty())
-                        .map(ListedBackup::backup)
-                        .toList())
-                .or(() -> Backup.latest(good.stream().map(ListedBackup::backup).toList()));
-        return Offer.of(good.stream()
-                .filter(one -> latest.filter(one.backup()::equals).isPresent())
-                .findFirst()
-                .orElse(good.getFirst()));
     }
 
     private static Html backups(LocaleFormat format, List<Offer> offered, Offer from) {
