@@ -1,13 +1,27 @@
 package dev.jangada.server.pages.objects;
 
 import static dev.jangada.server.frame.Forms.*;
+import static dev.jangada.server.frame.Forms.textField;
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.bullets;
+import static dev.jangada.server.frame.PageParts.command;
+import static dev.jangada.server.frame.PageParts.h1;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.sheet;
+import static dev.jangada.server.frame.PageParts.sign;
 import static dev.jangada.server.html.Attribute.*;
+import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
+import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
+import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.compare.DiffListener;
@@ -21,6 +35,7 @@ import dev.jangada.server.data.CachedValue;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.LruCache;
 import dev.jangada.server.frame.LocaleFormat;
+import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Note;
 import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageContext;
@@ -32,6 +47,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +70,8 @@ public record ComparePage(ClusterData data, LruCache<List<String>, CachedValue<C
         this(data, new LruCache<>(MAX_CACHED_COMPARISONS));
     }
 
-    record Compared(DiffSummary summary, Differences found) {}
+    /** @param nowhere the namespaces that the user has named, and that neither side has */
+    record Compared(DiffSummary summary, Differences found, List<String> nowhere) {}
 
     @Override
     public Optional<Page> page(PageContext context) {
@@ -86,27 +103,30 @@ public record ComparePage(ClusterData data, LruCache<List<String>, CachedValue<C
                     .withStatus(UNAVAILABLE));
         }
         DiffSummary summary = compared.summary();
+        List<Html> omissions = omissions(compared, patterns(namespace), sources.label(left), sources.label(right));
         return Optional.of(Page.of(
                 title,
                 Section.COMPARE,
                 head(
-                        h1(
-                                summary.isSame()
-                                        ? text(ObjectsPageMessage.NO_DIFFERENCE, summary.same())
-                                        : text(
-                                                ObjectsPageMessage.DIFFERENCES,
-                                                summary.changed(),
-                                                summary.removed(),
-                                                summary.added(),
-                                                summary.same())),
+                        headline(summary, omissions.isEmpty()),
                         p(text(ObjectsPageMessage.COMPARED, sources.label(left), sources.label(right)))),
                 form,
-                unread(summary),
+                when(
+                        !omissions.isEmpty(),
+                        Note.WARN.section(
+                                "gaps", ObjectsPageMessage.NOT_COMPARED, bullets(omissions, omission -> omission))),
                 compared.found().html(sources),
                 command(
-                        namespace.isEmpty()
+                        patterns(namespace).isEmpty()
                                 ? data.commandLine("diff", left, right)
-                                : data.commandLine("diff", left, right, "-n", namespace))));
+                                : data.commandLine(
+                                        "diff",
+                                        left,
+                                        right,
+                                        "-n",
+                                        patterns(namespace).stream()
+                                                .map(Glob::toString)
+                                                .collect(Collectors.joining(","))))));
     }
 
     private Compared compared(String left, String right, String namespace) {
@@ -120,15 +140,16 @@ public record ComparePage(ClusterData data, LruCache<List<String>, CachedValue<C
     private Compared compare(String left, String right, String namespace) {
         var found = new Differences(left, right);
         try (SourcePair both = data.sources().openBoth(SourceName.parse(left), SourceName.parse(right))) {
-            Selection selection = namespace.isEmpty()
-                    ? Selection.ALL
-                    : Selection.ALL.withNamespaces(List.of(Glob.of(namespace)), List.of());
+            Selection selection = Selection.ALL.withNamespaces(patterns(namespace), List.of());
             DiffSummary summary = SourceComparison.run(
                     both.before(),
                     both.after(),
                     SourceComparison.options(both.before(), both.after(), selection, false, Optional.empty()),
                     found);
-            return new Compared(summary, found);
+            return new Compared(
+                    summary,
+                    found,
+                    ObjectSource.namespacesNowhere(selection.namespaces(), List.of(both.before(), both.after())));
         }
     }
 
@@ -152,20 +173,55 @@ public record ComparePage(ClusterData data, LruCache<List<String>, CachedValue<C
                 p(tag("button.main", ObjectsPageMessage.COMPARE)));
     }
 
-    private static Html unread(DiffSummary summary) {
-        if (summary.complete() && summary.notComparable() == 0) {
-            return Html.NONE;
+    /** As after {@code -n}. */
+    private static List<Glob> patterns(String namespaces) {
+        return Stream.of(namespaces.split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .map(Glob::of)
+                .toList();
+    }
+
+    private static Html headline(DiffSummary summary, boolean isAllCompared) {
+        if (!summary.isSame()) {
+            return h1(text(
+                    ObjectsPageMessage.DIFFERENCES,
+                    summary.changed(),
+                    summary.removed(),
+                    summary.added(),
+                    summary.same()));
         }
-        return Note.WARN.section(
-                "gaps",
-                ObjectsPageMessage.NOT_COMPARED,
-                tag(
-                        "ul.bullets",
-                        Stream.concat(summary.before().gaps().stream(), summary.after().gaps().stream())
-                                .map(gap -> tag("li", gap.name(), ": ", gap.problem())),
-                        when(
-                                summary.notComparable() != 0,
-                                tag("li", text(ObjectsPageMessage.OTHER_VERSIONS, summary.notComparable())))));
+        if (summary.same() == 0) {
+            return Mark.WARN.headline(ObjectsPageMessage.NOTHING_COMPARED);
+        }
+        return h1(text(
+                isAllCompared ? ObjectsPageMessage.NO_DIFFERENCE : ObjectsPageMessage.PARTLY_COMPARED, summary.same()));
+    }
+
+    /** Why objects that the user has asked for were not compared. */
+    private static List<Html> omissions(Compared compared, List<Glob> namespaces, String left, String right) {
+        DiffSummary summary = compared.summary();
+        return Stream.of(
+                        compared.nowhere().stream().map(name -> text(ObjectsPageMessage.NO_SUCH_NAMESPACE, name)),
+                        omissions(summary.before(), namespaces, left),
+                        omissions(summary.after(), namespaces, right),
+                        Stream.of(text(ObjectsPageMessage.OTHER_VERSIONS, summary.notComparable()))
+                                .filter(_ -> summary.notComparable() != 0))
+                .flatMap(some -> some)
+                .toList();
+    }
+
+    private static Stream<Html> omissions(DiffSummary.Side side, List<Glob> namespaces, String label) {
+        Selection has = side.selection();
+        boolean hasAll = namespaces.isEmpty() || !namespaces.stream().allMatch(Glob::isLiteral)
+                ? has.isAll()
+                : has.withNamespaces(List.of(), List.of())
+                                .withClusterScoped(true)
+                                .isAll()
+                        && namespaces.stream().map(Glob::toString).allMatch(has::wantsNamespace);
+        return Stream.concat(
+                Stream.of(text(ObjectsPageMessage.HAS_SELECTION, label)).filter(_ -> !hasAll),
+                side.gaps().stream().map(gap -> Html.all(gap.name(), ": ", gap.problem())));
     }
 
     /** Collects the differences that a page can show; of the others only the number is known. */

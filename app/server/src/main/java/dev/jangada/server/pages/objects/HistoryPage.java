@@ -1,18 +1,26 @@
 package dev.jangada.server.pages.objects;
 
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.breadcrumb;
+import static dev.jangada.server.frame.PageParts.command;
+import static dev.jangada.server.frame.PageParts.gaps;
+import static dev.jangada.server.frame.PageParts.h1;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.p;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
 
 import dev.jangada.backup.format.Backup;
-import dev.jangada.backup.read.ObjectState;
 import dev.jangada.kube.model.Gap;
+import dev.jangada.kube.model.NamespacedName;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.storage.EtcdSource;
-import dev.jangada.operations.source.BackupHistory;
+import dev.jangada.operations.repository.contents.NewestStates;
+import dev.jangada.operations.repository.contents.ObjectVersions;
 import dev.jangada.operations.source.HistoryEntry;
 import dev.jangada.operations.source.SourceName.StoredBackup;
-import dev.jangada.problem.ExitCode;
-import dev.jangada.problem.Problem;
 import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.ListedBackup;
@@ -28,7 +36,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One object in the cluster and through all backups, or through the revisions in a backup's etcd snapshot.
+ * One object in the cluster and through all backups and recorded changes, or through the revisions in a backup's etcd snapshot.
  *
  * @param data the cluster
  */
@@ -60,13 +68,22 @@ public record HistoryPage(ClusterData data) implements PageHandler {
         BackupList list = data.backups().require(data.recently(BACKUP_LIST_TTL));
         // Not "latest": a partial or limited backup after it can have a later state.
         Optional<Backup> newest = list.newest().map(ListedBackup::backup);
-        var unreadable = new ArrayList<Gap>();
+        NewestStates stored = data.newest();
+        Optional<ObjectVersions> versions = newest.map(last -> new ObjectVersions(
+                data.sources(), stored, last, address.kind(), new NamespacedName(address.namespace(), address.name())));
+        List<Gap> unreadable = versions.map(ObjectVersions::unreadable).orElse(List.of());
         var table = new HistoryTable(
                 context,
                 data,
                 address,
-                newest.map(last -> backupStates(format, address, last, unreadable))
-                        .orElse(List.of()));
+                versions.stream()
+                        .flatMap(found -> found.all().stream())
+                        .map(version -> new HistoryTable.State(
+                                version.source(),
+                                heading(format, address, version),
+                                version.entry(),
+                                summary(version.entry(), version.backup().isPresent())))
+                        .toList());
         return table.kind()
                 .or(() -> Optional.of(address.kind()).filter(_ -> !unreadable.isEmpty()))
                 .map(kind -> page(
@@ -75,45 +92,30 @@ public record HistoryPage(ClusterData data) implements PageHandler {
                         ObjectsPageMessage.HISTORY_HINT,
                         Html.all(
                                 gaps(ObjectsPageMessage.NOT_READ, unreadable),
-                                table.html(ObjectsPageMessage.HEAD_WHEN)),
-                        newest.filter(_ -> !newest.equals(list.latest()))
-                                .map(Backup::sourceName)
+                                table.html(ObjectsPageMessage.HEAD_WHEN),
+                                versions.filter(ObjectVersions::hasOmitted)
+                                        .map(_ ->
+                                                p(text(ObjectsPageMessage.MORE_CHANGES, ObjectVersions.MAX_CHANGES)))),
+                        stored.recorded()
+                                .map(NewestStates.Stored::source)
+                                .or(() -> newest.filter(_ -> !newest.equals(list.latest()))
+                                        .map(Backup::sourceName))
                                 .orElse(NEWEST)));
     }
 
-    private List<HistoryTable.State> backupStates(
-            LocaleFormat format, ObjectAddress address, Backup newest, List<Gap> unreadable) {
-        List<ObjectState> states;
-        try (BackupHistory backups =
-                data.sources().openBackups(new StoredBackup(newest.id().brief()))) {
-            ResourceKind kind = backups.kind(address.kind());
-            states = backups.readableStates(kind, address.namespace(), address.name(), unreadable);
-        } catch (Problem problem) {
-            // A kind that no backup knows was installed since.
-            if (problem.exitCode() != ExitCode.USAGE) {
-                unreadable.add(new Gap(newest.sourceName(), problem));
-            }
-            return List.of();
-        }
-        return HistoryEntry.ofBackups(states, false).stream()
-                .map(entry -> {
-                    Backup backup = states.get((int) entry.revision()).backup();
-                    return new HistoryTable.State(
-                            backup.sourceName(), heading(format, address, backup, entry), entry, summary(entry, true));
-                })
-                .toList();
-    }
-
-    private static Html heading(LocaleFormat format, ObjectAddress address, Backup backup, HistoryEntry entry) {
-        Html time = format.time(backup.time());
+    private static Html heading(LocaleFormat format, ObjectAddress address, ObjectVersions.Version version) {
+        Html time = version.backup().isPresent()
+                ? format.time(version.time())
+                : Html.all(format.exactMoment(version.time()));
         return Html.all(
-                entry.object().isPresent()
-                        ? link(address.in(backup.sourceName()).yaml(), time)
-                        : time,
-                tag("p.quiet.small", backup.sourceName()),
-                when(
-                        backup.withEtcd(),
-                        tag(
+                version.source()
+                        .filter(_ -> version.entry().object().isPresent())
+                        .map(source -> link(address.in(source).yaml(), time))
+                        .orElse(time),
+                version.source().map(source -> tag("p.quiet.small", source)),
+                version.backup()
+                        .filter(Backup::withEtcd)
+                        .map(backup -> tag(
                                 "p.small",
                                 link(
                                         address.history().with(REVISIONS, backup.sourceName()),
@@ -138,7 +140,7 @@ public record HistoryPage(ClusterData data) implements PageHandler {
             String label = format.text(ObjectsPageMessage.REVISION, Long.toString(entry.revision()));
             String source = snapshot.atRevision(entry.revision()).toString();
             Html heading = entry.object().isPresent() ? link(address.in(source).yaml(), label) : Html.all(label);
-            states.add(new HistoryTable.State(source, heading, entry, summary(entry, false)));
+            states.add(new HistoryTable.State(Optional.of(source), heading, entry, summary(entry, false)));
         }
         var table = new HistoryTable(context, data, address, states);
         return Optional.of(page(

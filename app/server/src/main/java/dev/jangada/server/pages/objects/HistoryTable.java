@@ -1,8 +1,19 @@
 package dev.jangada.server.pages.objects;
 
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.sign;
 import static dev.jangada.server.frame.Tables.*;
+import static dev.jangada.server.frame.Tables.columns;
+import static dev.jangada.server.frame.Tables.rowHead;
+import static dev.jangada.server.frame.Tables.table;
+import static dev.jangada.server.frame.Tables.td;
+import static dev.jangada.server.frame.Tables.tr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
+import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.compare.ChangeExcerpt;
@@ -29,11 +40,11 @@ final class HistoryTable {
     /**
      * A stored state.
      *
-     * @param source the backup or revision that has it
+     * @param source the backup or revision that has it; empty if it cannot be restored
      * @param heading the head of its row
      * @param summary what happened, for a state without changed fields
      */
-    record State(String source, Html heading, HistoryEntry entry, ObjectsPageMessage summary) {}
+    record State(Optional<String> source, Html heading, HistoryEntry entry, ObjectsPageMessage summary) {}
 
     private final PageContext context;
     private final LocaleFormat format;
@@ -147,7 +158,7 @@ final class HistoryTable {
         boolean isNewest = lastStored().filter(state::equals).isPresent();
         boolean isLikePrevious =
                 entry.what() == HistoryEntry.What.CHANGED && entry.changes().isEmpty();
-        if (entry.object().isEmpty() || (isLikePrevious && !isNewest)) {
+        if (entry.object().isEmpty() || state.source().isEmpty() || (isLikePrevious && !isNewest)) {
             return Html.NONE;
         }
         NowInCluster now = live.comparedTo(entry.object().get());
@@ -155,7 +166,7 @@ final class HistoryTable {
                 now != NowInCluster.SAME,
                 tag(
                         "div.actions",
-                        RestoreButton.of(context, address.in(state.source()), now, isNewest ? ".main" : "")));
+                        RestoreButton.of(context, address.in(state.source().get()), now, isNewest ? ".main" : "")));
     }
 
     private Html summary(String cssClass, ObjectsPageMessage text) {

@@ -1,9 +1,22 @@
 package dev.jangada.server.pages.objects;
 
 import static dev.jangada.server.frame.Forms.*;
+import static dev.jangada.server.frame.Forms.buttonForm;
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.breadcrumb;
+import static dev.jangada.server.frame.PageParts.button;
+import static dev.jangada.server.frame.PageParts.code;
+import static dev.jangada.server.frame.PageParts.command;
+import static dev.jangada.server.frame.PageParts.h1;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.section;
 import static dev.jangada.server.html.Attribute.*;
+import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
+import static dev.jangada.server.html.Html.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -137,19 +150,23 @@ public record ObjectPage(ClusterData data, AuditLog log) implements PageHandler 
                 context.user(),
                 "secret-shown",
                 Map.of("source", address.from(), "namespace", address.namespace(), "name", address.name(), "key", key));
+        Optional<String> decoded = decoded(stored.textValue());
         return Optional.of(Note.WARN.section(
-                "value", text(ObjectsPageMessage.VALUE, key), tag("pre", code(decoded(stored.textValue())))));
+                "value",
+                text(decoded.isPresent() ? ObjectsPageMessage.VALUE : ObjectsPageMessage.BINARY_VALUE, key),
+                tag("pre", code(decoded.orElseGet(stored::textValue)))));
     }
 
-    /** A value as text if it is one, else as it is stored. */
-    private static String decoded(String stored) {
+    /** A value as text; empty if it is binary. */
+    private static Optional<String> decoded(String stored) {
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(Base64.getDecoder().decode(stored)))
-                    .toString();
+            return Optional.of(StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(Base64.getDecoder().decode(stored)))
+                            .toString())
+                    .filter(text -> text.chars().allMatch(c -> !Character.isISOControl(c) || "\t\r\n".indexOf(c) >= 0));
         } catch (CharacterCodingException | IllegalArgumentException binary) {
-            return stored;
+            return Optional.empty();
         }
     }
 

@@ -1,10 +1,16 @@
 package dev.jangada.server.pages.objects;
 
 import static dev.jangada.server.frame.Forms.*;
+import static dev.jangada.server.frame.Forms.labelFor;
 import static dev.jangada.server.html.Attribute.*;
+import static dev.jangada.server.html.Attribute.attr;
+import static dev.jangada.server.html.Attribute.attrIf;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.each;
+import static dev.jangada.server.html.Html.tag;
 
 import dev.jangada.backup.format.Backup;
+import dev.jangada.operations.repository.contents.BackupState;
 import dev.jangada.operations.source.PointInTime;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceName.StoredBackup;
@@ -70,9 +76,14 @@ final class SourceChoice {
                 .orElse(Html.NONE);
     }
 
-    /** What is searched and compared unless a person chooses something else: the backup that {@code latest} means for the commands. */
+    /** What is searched and compared unless a person chooses something else: the latest backup that is not damaged. */
     Optional<String> newest() {
-        return list.flatMap(BackupList::latest).map(Backup::sourceName);
+        return list.flatMap(all -> Backup.latest(all.backups().stream()
+                                .filter(one -> one.state() != BackupState.DAMAGED && !one.isMisdated())
+                                .map(ListedBackup::backup)
+                                .toList())
+                        .or(all::latest))
+                .map(Backup::sourceName);
     }
 
     /** All backups, the newest first. */
@@ -105,6 +116,9 @@ final class SourceChoice {
         var details = new ArrayList<>(backup.tags());
         if (backupsPerMinute.getOrDefault(minute(backup), 0L) > 1) {
             details.add(backup.id().brief());
+        }
+        if (backup.holds() == Backup.Holds.PART) {
+            details.add(format.text(ObjectsPageMessage.SOME_OBJECTS));
         }
         if (failedDrills.contains(backup.id())) {
             details.add(format.text(ObjectsPageMessage.FAILED_ITS_DRILL));
