@@ -55,6 +55,7 @@ public record BackupList(
                         listing.condition(backup),
                         index.restore(backup),
                         known.bytes(backup),
+                        known.selection(backup),
                         listing.time().isMisdated(backup.id(), backup.time()),
                         listing.pin(backup),
                         kept.map(all -> all.reasons(backup)).orElse(List.of()),

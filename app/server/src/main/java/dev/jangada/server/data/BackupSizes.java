@@ -3,17 +3,19 @@ package dev.jangada.server.data;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.concurrent.Workers;
+import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.repository.contents.BrowseRepository;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** The sizes of backups, which never change. Each manifest is read once. */
+/** The sizes and selections of backups, which never change. Each manifest is read once. */
 final class BackupSizes {
 
     /** Older ones are seldom looked at, and each costs two requests. */
@@ -23,13 +25,19 @@ final class BackupSizes {
 
     private static final System.Logger LOGGER = System.getLogger(BackupSizes.class.getName());
 
-    private final Map<Id, Long> read = new ConcurrentHashMap<>();
+    private final Map<Id, Summary> read = new ConcurrentHashMap<>();
 
-    /** Sizes by backup. */
-    record Known(Map<Id, Long> sizes) {
+    record Summary(long bytes, Selection selection) {}
+
+    /** Summaries by backup. */
+    record Known(Map<Id, Summary> summaries) {
         OptionalLong bytes(Backup backup) {
-            Long known = sizes.get(backup.id());
-            return known == null ? OptionalLong.empty() : OptionalLong.of(known);
+            Summary known = summaries.get(backup.id());
+            return known == null ? OptionalLong.empty() : OptionalLong.of(known.bytes());
+        }
+
+        Optional<Selection> selection(Backup backup) {
+            return Optional.ofNullable(summaries.get(backup.id())).map(Summary::selection);
         }
     }
 
@@ -52,7 +60,8 @@ final class BackupSizes {
     /** A manifest that cannot be read hides no backup; the page of the backup says why. The next list tries it again. */
     private void read(BrowseRepository backups, Backup backup) {
         try {
-            read.put(backup.id(), bytes(backups.manifest(backup)));
+            BackupManifest manifest = backups.manifest(backup);
+            read.put(backup.id(), new Summary(bytes(manifest), manifest.selection()));
         } catch (Problem unreadable) {
             LOGGER.log(System.Logger.Level.DEBUG, backup.sourceName(), unreadable);
         }

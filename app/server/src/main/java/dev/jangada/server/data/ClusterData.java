@@ -2,6 +2,8 @@ package dev.jangada.server.data;
 
 import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.IdPrefix;
+import dev.jangada.backup.protection.Layer;
+import dev.jangada.backup.protection.State;
 import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.StatusRequest;
@@ -58,6 +60,11 @@ public final class ClusterData implements AutoCloseable {
 
     /** Each reading takes memory for two whole sources. */
     private static final int MAX_CONCURRENT_READS = 3;
+
+    /** The schedule seldom changes, and no page should wait long for it. */
+    private static final Duration SCHEDULE_TTL = Duration.ofMinutes(5);
+
+    private static final Duration SCHEDULE_TIMEOUT = Duration.ofMillis(1500);
 
     private final ServedCluster served;
     private final Clock clock;
@@ -340,6 +347,14 @@ public final class ClusterData implements AutoCloseable {
     /** The health of the cluster and its backups. */
     public CachedValue<ClusterStatus> status() {
         return status;
+    }
+
+    /** Whether backups are scheduled, as the status has it. */
+    public State schedule() {
+        return status.since(recently(SCHEDULE_TTL), SCHEDULE_TIMEOUT)
+                .value()
+                .map(known -> known.protection().row(Layer.SCHEDULE).state())
+                .orElse(State.UNKNOWN);
     }
 
     /** The diagnosis that belongs to a {@link #status}; empty if that is partial, or a newer check has finished. */

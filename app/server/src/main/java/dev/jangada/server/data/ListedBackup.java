@@ -4,6 +4,7 @@ import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.retention.KeepReason;
+import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.repository.contents.BackupCondition;
 import dev.jangada.operations.repository.contents.BackupState;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.OptionalLong;
  * @param condition how good it is
  * @param restore the newest restore from it
  * @param bytes the size of its objects and its snapshot of etcd; empty if its manifest cannot be read, or was not
+ * @param selection the objects that it has; empty in the same cases
  * @param isMisdated whether it was made with a clock that was ahead
  * @param keepReasons why it stays, as far as the list of backups tells
  * @param failedDrill the drill that it has failed, unless it has passed one since
@@ -25,6 +27,7 @@ public record ListedBackup(
         BackupCondition condition,
         Optional<EvidenceEntry> restore,
         OptionalLong bytes,
+        Optional<Selection> selection,
         boolean isMisdated,
         Optional<Pin> pin,
         List<KeepReason> keepReasons,

@@ -1,7 +1,9 @@
 package dev.jangada.server.frame;
 
 import static dev.jangada.server.html.Attribute.*;
+import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.tag;
 
 import dev.jangada.operations.source.CommandHints;
 import dev.jangada.operations.source.CommandOptions;
@@ -164,15 +166,14 @@ public record LocaleFormat(Locale locale, ZoneId zone, Instant now, UnaryOperato
                 "time", attr("datetime", moment.truncatedTo(ChronoUnit.SECONDS).toString()), moment(moment));
     }
 
-    /** A moment in a narrow column: a phone shows the day alone. */
+    /** A moment in a narrow column: on a phone, the time can move to a second line. */
     public Html dayAndTime(Instant moment) {
         return tag(
                 "time",
                 attr("datetime", moment.truncatedTo(ChronoUnit.SECONDS).toString()),
                 shortDay(day(moment)),
-                tag(
-                        "span.wide",
-                        ", " + DateTimeFormatter.ofPattern("HH:mm", locale).format(moment.atZone(zone))));
+                ", ",
+                tag("span.whole", DateTimeFormatter.ofPattern("HH:mm", locale).format(moment.atZone(zone))));
     }
 
     /** A moment with its whole date: {@code Friday 18 December, 02:30}. */

@@ -60,6 +60,7 @@ class NightTest {
                 new BackupCondition(state, List.of()),
                 Optional.empty(),
                 OptionalLong.of(1),
+                Optional.empty(),
                 false,
                 Optional.empty(),
                 List.of(),

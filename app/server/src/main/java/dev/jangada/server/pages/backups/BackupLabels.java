@@ -3,11 +3,14 @@ package dev.jangada.server.pages.backups;
 import static dev.jangada.server.html.Html.*;
 import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
+import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.Pin;
 import dev.jangada.backup.retention.KeepReason;
+import dev.jangada.kube.model.Glob;
+import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.repository.contents.BackupCondition;
 import dev.jangada.operations.repository.contents.BackupState;
 import dev.jangada.operations.repository.contents.Flaw;
@@ -16,6 +19,8 @@ import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.html.Html;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The marks and words of the states of a backup. */
 public final class BackupLabels {
@@ -75,7 +80,7 @@ public final class BackupLabels {
                                 text(BackupsMessage.KEPT_AS, KeepReason.join(others, format.locale())))));
     }
 
-    private static Html pin(LocaleFormat format, Pin pin) {
+    static Html pin(LocaleFormat format, Pin pin) {
         return pin.until()
                 .map(end -> text(BackupsMessage.PINNED_UNTIL, format.moment(end)))
                 .orElseGet(() -> text(BackupsMessage.PINNED));
@@ -89,11 +94,32 @@ public final class BackupLabels {
     }
 
     /** What a backup holds, after its state; nothing if that is everything. */
-    public static Html extent(Backup backup) {
+    public static Html extent(ListedBackup backup) {
+        return extent(backup.backup(), backup.selection())
+                .map(words -> tag("span.small", ": ", words))
+                .orElse(Html.NONE);
+    }
+
+    /** What a backup holds; empty if that is everything. */
+    static Optional<Html> extent(Backup backup, Optional<Selection> selection) {
         return switch (backup.holds()) {
-            case ALL -> Html.NONE;
-            case SELECTION -> tag("span.small", ": ", BackupsMessage.HOLDS_SELECTION);
-            case PART -> tag("span.small", ": ", BackupsMessage.HOLDS_PART);
+            case ALL -> Optional.empty();
+            case SELECTION -> Optional.of(text(BackupsMessage.HOLDS_SELECTION));
+            case PART ->
+                selection
+                        .filter(some -> !some.namespaces().isEmpty())
+                        .map(BackupLabels::namespaces)
+                        .or(() -> Optional.of(text(BackupsMessage.HOLDS_PART)));
         };
+    }
+
+    private static Html namespaces(Selection selection) {
+        boolean areWhole = selection
+                .withNamespaces(List.of(), selection.exceptNamespaces())
+                .withClusterScoped(true)
+                .isAll();
+        return text(
+                areWhole ? BackupsMessage.HOLDS_NAMESPACES : BackupsMessage.HOLDS_PART_OF,
+                selection.namespaces().stream().map(Glob::toString).collect(Collectors.joining(", ")));
     }
 }

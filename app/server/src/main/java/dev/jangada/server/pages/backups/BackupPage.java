@@ -1,6 +1,7 @@
 package dev.jangada.server.pages.backups;
 
 import static dev.jangada.server.frame.Forms.*;
+import static dev.jangada.server.frame.Forms.buttonForm;
 import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.frame.PageParts.breadcrumb;
 import static dev.jangada.server.frame.PageParts.bullets;
@@ -112,7 +113,13 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
                 head(
                         breadcrumb(Section.BACKUPS.address(), BackupsMessage.TITLE),
                         (isSuspect || failedDrill.isPresent() ? Mark.BAD : BackupLabels.mark(details.state()))
-                                .headline(text(headline, when)),
+                                .headline(Html.all(
+                                        text(headline, when),
+                                        BackupLabels.extent(
+                                                        backup,
+                                                        details.manifest().map(BackupManifest::selection))
+                                                .filter(_ -> backup.holds() == Backup.Holds.PART)
+                                                .map(words -> Html.all(" (", words, ")")))),
                         p(
                                 when(
                                         !details.condition().flaws().isEmpty(),
@@ -241,11 +248,16 @@ record BackupPage(ClusterData data, Verifications verifications, RemovePage remo
                         when(!manifest.warnings().isEmpty(), tag("h2", BackupsMessage.WARNINGS), warnings));
     }
 
-    private static Html inIt(LocaleFormat format, Backup backup, BackupManifest manifest) {
+    private Html inIt(LocaleFormat format, Backup backup, BackupManifest manifest) {
         long kinds =
                 manifest.kinds().stream().filter(kind -> kind.objects() > 0).count();
         var files = manifest.hostFiles();
         Html facts = facts(
+                when(
+                        manifest.isSelection(),
+                        fact(
+                                BackupsMessage.SELECTION,
+                                code(data.cluster().hints().options(manifest.selection())))),
                 fact(
                         BackupsMessage.OBJECTS,
                         text(BackupsMessage.OBJECTS_FACT, manifest.objects(), kinds, format.size(manifest.bytes()))),

@@ -26,6 +26,7 @@ import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.text;
 import static dev.jangada.server.html.Html.when;
 
+import dev.jangada.backup.format.Backup;
 import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.data.ListedBackup;
@@ -90,7 +91,7 @@ record BackupsPage(ClusterData data) implements PageHandler {
                 Section.BACKUPS,
                 head(
                         headline(format, list),
-                        p(timeline.summary(format)),
+                        p(timeline.summary(format, data.schedule())),
                         damaged(format, list),
                         FindingList.clusterChange(list.clusterChange()),
                         create()),
@@ -126,7 +127,10 @@ record BackupsPage(ClusterData data) implements PageHandler {
     }
 
     private static Html headline(LocaleFormat format, BackupList list) {
-        Optional<ListedBackup> newest = list.newest();
+        // One of some objects says nothing about the others.
+        Optional<ListedBackup> newest = list.backups().stream()
+                .filter(one -> !one.isMisdated() && one.backup().holds() != Backup.Holds.PART)
+                .findFirst();
         if (newest.isEmpty()) {
             return h1(BackupsMessage.TITLE);
         }
@@ -212,7 +216,7 @@ record BackupsPage(ClusterData data) implements PageHandler {
                         format.dayAndTime(backup.backup().time()))),
                 td(
                         BackupLabels.of(backup),
-                        BackupLabels.extent(backup.backup()),
+                        BackupLabels.extent(backup),
                         when(
                                 !backup.backup().tags().isEmpty(),
                                 tag("br"),

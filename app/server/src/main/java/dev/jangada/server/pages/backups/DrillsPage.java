@@ -26,6 +26,7 @@ import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.backup.format.Backup;
+import dev.jangada.backup.protection.State;
 import dev.jangada.operations.repository.contents.BackupListing;
 import dev.jangada.operations.repository.contents.DrillSetup;
 import dev.jangada.problem.LocalizedMessage;
@@ -66,17 +67,18 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
         DrillHistory history = DrillHistory.of(listing.evidence());
         List<WorkloadRecord> workloads = history.workloads();
         DrillSetup setup = DrillSetup.of(data.cluster(), Backup.latest(listing.backups()));
+        boolean isScheduleOff = data.schedule() == State.OFF;
         Page page = Page.of(
                 BackupsMessage.DRILLS,
                 Section.DRILLS,
                 head(
-                        headline(format, history),
+                        headline(format, history, isScheduleOff),
                         p(
                                 setup.isOfObjects()
                                         ? BackupsMessage.DRILLS_OF_OBJECTS_LEAD
                                         : BackupsMessage.DRILLS_LEAD,
                                 " ",
-                                schedule(format)),
+                                isScheduleOff ? BackupsMessage.DRILLS_WITHOUT_SCHEDULE : schedule(format)),
                         history.failed()
                                 .or(history::notRun)
                                 .map(drill -> mainAction(Section.drill(drill), BackupsMessage.DRILL_OPEN))),
@@ -111,7 +113,7 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                 when(
                         !history.drills().isEmpty(),
                         sheet("results", BackupsMessage.DRILL_RESULTS, results(format, listing, history))),
-                when(!setup.hasPlace() || !setup.isScheduled(), steps(setup)),
+                when(!setup.hasPlace() || !setup.isScheduled() || isScheduleOff, steps(setup, isScheduleOff)),
                 when(setup.hasPlace(), tag("div.cli", p(BackupsMessage.DRILL_NOW), code(command(workloads)))));
         return Optional.of(running.isPresent() ? page.unfinished() : page);
     }
@@ -136,7 +138,7 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                 : data.commandLine("backup", "drill", "--workloads", failed);
     }
 
-    private Html headline(LocaleFormat format, DrillHistory history) {
+    private Html headline(LocaleFormat format, DrillHistory history, boolean isScheduleOff) {
         if (history.failed().isPresent()) {
             return Mark.BAD.headline(text(
                     BackupsMessage.DRILL_FAILED,
@@ -152,7 +154,7 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                     boolean isOverdue = interval.filter(every ->
                                     drill.begun().plus(every.multipliedBy(2)).isBefore(format.now()))
                             .isPresent();
-                    Mark mark = isOverdue ? Mark.WARN : interval.isPresent() ? Mark.OK : Mark.UNKNOWN;
+                    Mark mark = isOverdue ? Mark.WARN : interval.isPresent() && !isScheduleOff ? Mark.OK : Mark.UNKNOWN;
                     return mark.headline(text(BackupsMessage.LAST_DRILL_PASSED, format.age(drill.begun())));
                 })
                 .orElseGet(() -> interval.isPresent()
@@ -231,7 +233,7 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
         };
     }
 
-    private static Html steps(DrillSetup setup) {
+    private Html steps(DrillSetup setup, boolean isScheduleOff) {
         return section(
                 "enable",
                 BackupsMessage.DRILLS_ENABLE,
@@ -246,7 +248,13 @@ public record DrillsPage(ClusterData data, DrillJobs jobs) implements PageHandle
                         step(
                                 setup.isScheduled(),
                                 BackupsMessage.DRILLS_SCHEDULE,
-                                Html.all(BackupsMessage.DRILLS_SCHEDULE_HINT, " ", code("drill: {every: 7d}")))));
+                                Html.all(BackupsMessage.DRILLS_SCHEDULE_HINT, " ", code("drill: {every: 7d}"))),
+                        when(
+                                isScheduleOff,
+                                step(
+                                        false,
+                                        BackupsMessage.SCHEDULE_BACKUPS,
+                                        code(data.commandLine("schedule", "install"))))));
     }
 
     private static Html step(boolean isDone, BackupsMessage what, Object how) {

@@ -1,9 +1,30 @@
 package dev.jangada.server.pages.backups;
 
 import static dev.jangada.server.frame.Forms.*;
+import static dev.jangada.server.frame.Forms.buttonForm;
+import static dev.jangada.server.frame.Forms.hidden;
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.breadcrumb;
+import static dev.jangada.server.frame.PageParts.bullets;
+import static dev.jangada.server.frame.PageParts.code;
+import static dev.jangada.server.frame.PageParts.command;
+import static dev.jangada.server.frame.PageParts.commandBox;
+import static dev.jangada.server.frame.PageParts.h1;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.mainAction;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.sheet;
 import static dev.jangada.server.frame.Tables.*;
+import static dev.jangada.server.frame.Tables.columns;
+import static dev.jangada.server.frame.Tables.rowHead;
+import static dev.jangada.server.frame.Tables.table;
+import static dev.jangada.server.frame.Tables.td;
+import static dev.jangada.server.frame.Tables.tr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.each;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
 
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.retention.KeepReason;
@@ -11,10 +32,12 @@ import dev.jangada.backup.retention.RetentionCandidate;
 import dev.jangada.backup.retention.RetentionPlan;
 import dev.jangada.backup.retention.RetentionPolicy;
 import dev.jangada.operations.access.ConfiguredRetention;
+import dev.jangada.operations.repository.contents.BackupListing;
 import dev.jangada.operations.retention.ForgetBackups;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
+import dev.jangada.server.data.BackupDetails;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.FormAnswer;
 import dev.jangada.server.frame.LocaleFormat;
@@ -90,6 +113,7 @@ record RemovePage(ClusterData data, AuditLog log) {
         RetentionPlan plan = forget.backups();
         LocaleFormat format = context.format();
         int number = plan.removed().size();
+        BackupListing listing = data.listing();
         VolumeRemoval volumes = forget.volumes();
         Html title = text(BackupsMessage.REMOVE_TITLE, number);
         String same = one.map(backup ->
@@ -108,7 +132,9 @@ record RemovePage(ClusterData data, AuditLog log) {
                         : sheet(
                                 "removed",
                                 text(BackupsMessage.ARE_REMOVED, number),
-                                bullets(plan.removed(), backup -> backup(format, backup))),
+                                bullets(
+                                        plan.removed(),
+                                        backup -> Html.all(backup(format, backup), labels(format, listing, backup)))),
                 each(plan.changes(), log -> each(log.describe(), line -> p(line))),
                 Html.when(
                         number > 0 && !volumes.removed().isEmpty(),
@@ -143,6 +169,14 @@ record RemovePage(ClusterData data, AuditLog log) {
     private static Html backup(LocaleFormat format, RetentionCandidate backup) {
         return Html.all(
                 format.time(backup.time().toInstant()), ", ", code(backup.id().substring(0, SHORT_ID_LENGTH)));
+    }
+
+    /** The tags and the pin, which say that somebody wanted to keep a backup. */
+    private static Optional<Html> labels(LocaleFormat format, BackupListing listing, RetentionCandidate removed) {
+        return BackupDetails.backup(listing, removed.id())
+                .map(backup -> Html.all(
+                        each(backup.tags(), name -> Html.all(", ", tag("b.tags", name))),
+                        listing.pin(backup).map(pin -> Html.all(", ", BackupLabels.pin(format, pin)))));
     }
 
     private static Html kept(LocaleFormat format, RetentionPlan plan) {

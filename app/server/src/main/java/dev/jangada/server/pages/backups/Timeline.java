@@ -7,6 +7,7 @@ import static dev.jangada.server.html.Html.link;
 import static dev.jangada.server.html.Html.tag;
 import static dev.jangada.server.html.Html.when;
 
+import dev.jangada.backup.protection.State;
 import dev.jangada.operations.repository.contents.BackupState;
 import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.ClusterData;
@@ -51,9 +52,12 @@ public record Timeline(List<Night> nights) {
                 Night.of(backups, format.zone(), format.day(format.now()), settings.schedule(), settings.retention()));
     }
 
-    /** Names the nights with a missing, partial or damaged backup, or says that there are none. */
-    public String summary(LocaleFormat format) {
+    /** Names the nights with a missing, partial or damaged backup, or says that a working schedule has missed none. */
+    public String summary(LocaleFormat format, State schedule) {
         var sentences = new ArrayList<String>();
+        if (schedule == State.OFF) {
+            sentences.add(format.text(BackupsMessage.NOT_SCHEDULED));
+        }
         add(
                 sentences,
                 format,
@@ -61,7 +65,9 @@ public record Timeline(List<Night> nights) {
                 nights.stream().filter(night -> night.state() == Night.State.MISSING));
         add(sentences, format, BackupsMessage.PARTIAL_NIGHTS, with(BackupState.PARTIAL));
         add(sentences, format, BackupsMessage.DAMAGED_NIGHTS, with(BackupState.DAMAGED));
-        return sentences.isEmpty() ? format.text(BackupsMessage.NO_NIGHTS_MISSING) : String.join(" ", sentences);
+        return sentences.isEmpty() && schedule == State.ON
+                ? format.text(BackupsMessage.NO_NIGHTS_MISSING)
+                : String.join(" ", sentences);
     }
 
     private Stream<Night> with(BackupState state) {

@@ -160,15 +160,20 @@ record Answers(
                 question,
                 p(goodBackup(backups)),
                 facts(
-                        backups.listed()
-                                .newest()
+                        Headline.newest(backups)
                                 .map(newest -> fact(
                                         OverviewMessage.NEWEST,
                                         toBackup(newest),
                                         ", ",
-                                        newest.complete() && !isPartial.test(newest)
-                                                ? OverviewMessage.NEWEST_COMPLETE
-                                                : OverviewMessage.NEWEST_PARTIAL)),
+                                        backups.verifications().failed().contains(newest)
+                                                ? OverviewMessage.NEWEST_DAMAGED
+                                                : newest.hasAllObjects() && !isPartial.test(newest)
+                                                        ? OverviewMessage.NEWEST_COMPLETE
+                                                        : OverviewMessage.NEWEST_PARTIAL)),
+                        backups.listed()
+                                .newest()
+                                .filter(part -> !Headline.newest(backups).equals(Optional.of(part)))
+                                .map(part -> fact(OverviewMessage.NEWEST_PART, toBackup(part))),
                         fact(
                                 OverviewMessage.VERIFIED,
                                 backups.verifications()

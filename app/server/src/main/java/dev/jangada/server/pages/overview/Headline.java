@@ -12,6 +12,7 @@ import dev.jangada.backup.status.ApiStatus;
 import dev.jangada.backup.status.BackupStatus;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.FindingType;
+import dev.jangada.backup.status.ListedBackups;
 import dev.jangada.backup.status.OverallStatus;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.problem.LocalizedMessage;
@@ -107,9 +108,8 @@ final class Headline {
         if (known.listed().clusterChange().isPresent()) {
             return OverviewMessage.BACKUP_OTHER_CLUSTER;
         }
-        if (!known.listed().newest().get().complete()
-                || known.listed().complete().isEmpty()
-                || isPartial.test(known.listed().newest().get())) {
+        Backup newest = newest(known).orElseThrow();
+        if (!newest.hasAllObjects() || known.listed().complete().isEmpty() || isPartial.test(newest)) {
             return OverviewMessage.BACKUP_PARTIAL;
         }
         return known.verifications()
@@ -117,5 +117,14 @@ final class Headline {
                 .map(EvidenceEntry::good)
                 .map(good -> good ? OverviewMessage.BACKUP_VERIFIED : OverviewMessage.BACKUP_DAMAGED)
                 .orElse(OverviewMessage.BACKUP_NOT_VERIFIED);
+    }
+
+    /** The backup that stands for the cluster. One of some objects does so only if there is no other. */
+    static Optional<Backup> newest(BackupStatus backups) {
+        ListedBackups listed = backups.listed();
+        return listed.newest()
+                .filter(backup -> backup.holds() != Backup.Holds.PART)
+                .or(listed::complete)
+                .or(listed::newest);
     }
 }

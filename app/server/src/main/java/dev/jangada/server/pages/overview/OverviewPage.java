@@ -110,7 +110,7 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                     head(
                             Mark.UNKNOWN.headline(OverviewMessage.CHECK_FAILED),
                             Sentences.paragraph(known.problem().get())),
-                    backups.map(nights -> nights(format, nights)));
+                    backups.map(nights -> nights(format, nights, State.UNKNOWN)));
         }
         if (known.isWhole()
                 && list.isPresent()
@@ -140,7 +140,8 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                                 format,
                                 Address.of(),
                                 known.value().filter(_ -> known.isWhole()).map(ClusterStatus::at),
-                                known.isBeingRead())),
+                                known.isBeingRead()),
+                        when(data.hasRepository(), p(link(NamespacesPage.ADDRESS, OverviewMessage.BY_NAMESPACE)))),
                 incident.map(deletion ->
                         deletion.note(isWhole && !isDown && status.incident().isEmpty())),
                 isWhole
@@ -156,7 +157,12 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                 new Answers(format, status, isWhole, isPartial, incident.isPresent()).all(),
                 isWhole ? protection(format, status, list.map(BackupList::holds).orElse(List.of())) : Html.NONE,
                 isBeingRead || list.isEmpty() ? Html.NONE : find(),
-                backups.map(nights -> StatePages.part(OverviewMessage.WEEKS, () -> nights(format, nights))),
+                backups.map(nights -> StatePages.part(
+                        OverviewMessage.WEEKS,
+                        () -> nights(
+                                format,
+                                nights,
+                                status.protection().row(Layer.SCHEDULE).state()))),
                 isDown ? commandIfLost(command) : command(command));
     }
 
@@ -171,7 +177,6 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                 ProtectionTable.ID,
                 OverviewMessage.PROTECTION,
                 new ProtectionTable(format, status.protection(), data.cluster().hints()::command).html(true),
-                when(data.hasRepository(), p(link(NamespacesPage.ADDRESS, OverviewMessage.BY_NAMESPACE))),
                 when(
                         !holds.isEmpty(),
                         p(link(
@@ -199,7 +204,7 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                         p(tag("button.main", OverviewMessage.SEARCH))));
     }
 
-    private Html nights(LocaleFormat format, CachedValue.Known<BackupList> known) {
+    private Html nights(LocaleFormat format, CachedValue.Known<BackupList> known, State schedule) {
         OverviewMessage heading = OverviewMessage.WEEKS;
         if (known.value().isEmpty()) {
             return section(
@@ -208,6 +213,7 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                     p(known.problem().map(format::text).orElseGet(() -> format.text(OverviewMessage.WEEKS_UNKNOWN))));
         }
         var timeline = Timeline.of(known.value().get(), data, format);
-        return section("nights", heading, p(timeline.summary(format), " ", Timeline.toAll()), timeline.html(format));
+        return section(
+                "nights", heading, p(timeline.summary(format, schedule), " ", Timeline.toAll()), timeline.html(format));
     }
 }

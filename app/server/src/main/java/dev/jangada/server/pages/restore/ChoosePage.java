@@ -276,7 +276,7 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
         Html state = BackupLabels.of(offer.backup());
         List<String> tags =
                 offer.moment().isPresent() ? List.of() : offer.backup().backup().tags();
-        Html extent = BackupLabels.extent(offer.backup().backup());
+        Html extent = BackupLabels.extent(offer.backup());
         Html age = text(RestorePageMessage.AGE, format.age(offer.time()), offer.id());
         return choice(
                 ChoiceForm.FROM,
