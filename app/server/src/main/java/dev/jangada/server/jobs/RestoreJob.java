@@ -18,12 +18,21 @@ final class RestoreJob extends Job implements RestoreListener, ReadProgress {
     private final AtomicLong expected = new AtomicLong();
     private volatile long writtenBytes;
     private volatile long expectedBytes;
+    private volatile @Nullable RestoreChoice choice;
     private volatile @Nullable Wave wave;
     private volatile @Nullable Reason waiting;
 
     RestoreJob(boolean isPlanning, Instant begun) {
         super(begun);
         this.isPlanning = isPlanning;
+    }
+
+    void plans(RestoreChoice chosen) {
+        choice = chosen;
+    }
+
+    Optional<RestoreChoice> choice() {
+        return Optional.ofNullable(choice);
     }
 
     boolean isPlanning() {

@@ -21,6 +21,7 @@ import dev.jangada.restore.PlanHeader;
 import dev.jangada.restore.ReducedPlan;
 import dev.jangada.restore.RestoreFlag;
 import dev.jangada.restore.RestoreFolder;
+import dev.jangada.restore.RestoreMessage;
 import dev.jangada.restore.RestoreOptions;
 import dev.jangada.restore.RestoreReport;
 import dev.jangada.restore.RestoreSteps;
@@ -94,6 +95,7 @@ public final class RestoreJobs {
     public String plan(RestoreChoice choice, Set<ObjectKey> deselected) {
         RestoreFolder folder = restores.create();
         start(folder, true, job -> {
+            job.plans(choice);
             try (RestoreDraft draft = RestoreDraft.open(
                     data.sources(), restores, SourceName.parse(choice.from()), SourceName.Live.CURRENT)) {
                 RestoreOptions options = choice.options(draft.source(), draft.namespace());
@@ -176,6 +178,20 @@ public final class RestoreJobs {
         return folder.id();
     }
 
+    /** What a user has chosen for a plan that this server has made, or could not make. */
+    public Optional<RestoreChoice> choice(String id) {
+        return job(id).flatMap(RestoreJob::choice);
+    }
+
+    /** Whether all that a restore has left stopped was started, and that was not undone. */
+    public boolean isStarted(RestoreFolder restore) {
+        return restores.startsOf(restore).reversed().stream()
+                .findFirst()
+                .map(RestoreSummary::of)
+                .filter(last -> last.plan().header().hasNote(RestoreMessage.STARTS) && last.complete())
+                .isPresent();
+    }
+
     /** Checks whether the workloads and PVCs of a restore work now. */
     public ReadinessResult readiness(RestoreReport report) {
         return ReadinessResult.of(report, () -> data.sources().openLive(SourceName.Live.CURRENT));
@@ -254,13 +270,16 @@ public final class RestoreJobs {
     }
 
     /**
-     * Begins to apply a plan.
+     * Begins to apply a plan, unless that has begun already, as after a double click.
      *
      * @param user who has confirmed it
-     * @throws Problem if the plan is gone or was applied already, or this cannot be recorded
+     * @throws Problem if the plan is gone, or this cannot be recorded
      */
     public synchronized void confirm(String id, String user) {
-        apply(requirePlanned(id), user, "restore-confirmed");
+        Phase phase = require(id).phase();
+        if (phase != Phase.RUNNING && phase != Phase.ENDED) {
+            apply(requirePlanned(id), user, "restore-confirmed");
+        }
     }
 
     /**

@@ -59,6 +59,27 @@ const ping = async () => {
   return response.ok || response.headers.has("Retry-After");
 };
 
+// Parts marked data-follows="NAME" are read again when that field changes, from the page that its form's values lead to.
+let lastChange = 0;
+document.addEventListener("change", async ({ target }) => {
+  const parts = [...document.querySelectorAll("[data-follows]")].filter(part => part.dataset.follows === target.name);
+  if (parts.length === 0) return;
+  const change = ++lastChange;
+  const address = new URL(target.form.action);
+  // The CSRF token stays out of addresses.
+  for (const [name, value] of new FormData(target.form)) if (name !== "key") address.searchParams.set(name, value);
+  for (const part of parts) part.inert = true;
+  while (change === lastChange) {
+    const text = await request(address).then(response => response.text()).catch(() => "");
+    const page = new DOMParser().parseFromString(text, "text/html");
+    if (change !== lastChange) return;
+    if (page.getElementById("reading")) continue;
+    // The whole page says what is wrong.
+    if (parts.some(part => !page.getElementById(part.id))) return location.assign(address);
+    return parts.forEach(part => part.replaceWith(page.getElementById(part.id)));
+  }
+});
+
 let lastResponse = new Date();
 let failures = 0;
 const showConnection = () => {

@@ -217,7 +217,22 @@ record SelectedMoment(LogSummary summary, Instant time, Optional<Point> point, H
                         object.resource(),
                         " ",
                         content.map(page -> link(page, name)).orElseGet(() -> Html.all(name))),
-                td(link(address(before, ID), ChangesPageMessage.BEFORE, tag("span.unseen", " ", name))));
+                td(link(
+                        address(beforeDeletion(change).orElse(before), ID),
+                        ChangesPageMessage.BEFORE,
+                        tag("span.unseen", " ", name))));
+    }
+
+    /** A namespace is removed last, so it is already empty one revision earlier. */
+    private Optional<Point> beforeDeletion(ObjectChange change) {
+        return summary.incidents().stream()
+                .filter(incident -> change.action() == ObjectChange.Action.DELETED
+                        && change.object().resource().equals("namespaces")
+                        && incident.deletedNamespaces().contains(change.object().name()))
+                .map(Incident::lastGood)
+                .filter(good -> good.timeline().equals(change.point().timeline())
+                        && good.revision() < change.point().revision())
+                .findFirst();
     }
 
     private static Html action(ObjectChange.Action action) {

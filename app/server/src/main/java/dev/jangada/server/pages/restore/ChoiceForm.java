@@ -7,7 +7,6 @@ import dev.jangada.server.jobs.RestoreChoice;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A {@link RestoreChoice} as the fields of a form, and as the parameters of a link to the first step. */
@@ -32,34 +31,29 @@ final class ChoiceForm {
 
     /** What a link has chosen already, for example the object that a user was looking at. */
     static RestoreChoice read(PageContext context) {
-        return read(context.request()::parameter, Stream.empty());
+        return read(new Form(context.request().query()));
     }
 
     static RestoreChoice read(Form form) {
-        return read(
-                form::field,
-                form.fields().keySet().stream()
-                        .filter(name -> name.startsWith(CHECKBOX_PREFIX))
-                        .map(name -> name.substring(CHECKBOX_PREFIX.length())));
-    }
-
-    private static RestoreChoice read(Function<String, String> field, Stream<String> checked) {
+        Stream<String> checked = form.fields().keySet().stream()
+                .filter(name -> name.startsWith(CHECKBOX_PREFIX))
+                .map(name -> name.substring(CHECKBOX_PREFIX.length()));
         Stream<String> typed =
-                Stream.of(field.apply(NAMESPACE).split(",")).map(String::strip).filter(name -> !name.isEmpty());
+                Stream.of(form.field(NAMESPACE).split(",")).map(String::strip).filter(name -> !name.isEmpty());
         return new RestoreChoice(
-                field.apply(FROM),
+                form.field(FROM),
                 Stream.concat(checked, typed).distinct().sorted().toList(),
-                field.apply(KINDS),
-                field.apply(NAMES),
-                field.apply(LABELS),
-                field.apply(RELEASE).strip(),
+                form.field(KINDS),
+                form.field(NAMES),
+                form.field(LABELS),
+                form.field(RELEASE).strip(),
                 Stream.of(RestoreChoice.Extent.values())
-                        .filter(extent -> value(extent).equals(field.apply(EXTENT)))
+                        .filter(extent -> value(extent).equals(form.field(EXTENT)))
                         .findFirst()
                         .orElse(RestoreChoice.Extent.CREATE),
-                !field.apply(STOPPED).isEmpty(),
-                !field.apply(NEW_VOLUMES).isEmpty(),
-                field.apply(TARGET_NAMESPACE).strip(),
+                !form.field(STOPPED).isEmpty(),
+                !form.field(NEW_VOLUMES).isEmpty(),
+                form.field(TARGET_NAMESPACE).strip(),
                 // Only a plan that shows the dangers offers to insist.
                 false);
     }

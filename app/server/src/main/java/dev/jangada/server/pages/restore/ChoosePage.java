@@ -6,6 +6,7 @@ import static dev.jangada.server.frame.Forms.labelFor;
 import static dev.jangada.server.frame.Forms.textField;
 import static dev.jangada.server.frame.PageParts.*;
 import static dev.jangada.server.frame.PageParts.bullets;
+import static dev.jangada.server.frame.PageParts.code;
 import static dev.jangada.server.frame.PageParts.command;
 import static dev.jangada.server.frame.PageParts.details;
 import static dev.jangada.server.frame.PageParts.gaps;
@@ -77,6 +78,7 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
 
     private static final int MAX_OFFERED_BACKUPS = 3;
     private static final int MAX_EARLIER_RESTORES = 10;
+    private static final String ALL_RESTORES = "all";
     private static final int MAX_LOSSES = 10;
 
     /** A check of hosts that are down must not delay a restore. */
@@ -144,7 +146,7 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                     Section.RESTORE,
                     head(h1(RestorePageMessage.NO_BACKUP), p(RestorePageMessage.NO_BACKUP_HINT)),
                     command(data.commandLine("backup", "create")),
-                    earlier(format));
+                    earlier(context));
         }
         Offer from = wanted.orElseGet(() -> Offer.of(good.stream()
                 .filter(one -> one.backup().hasAllObjects())
@@ -187,7 +189,7 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
                                 tag("button.main", RestorePageMessage.MAKE_PLAN),
                                 " ",
                                 tag("span.quiet", RestorePageMessage.PLANNING_IS_SAFE))),
-                earlier(format));
+                earlier(context));
     }
 
     private static RestorePageMessage whyNotPlanned(RestoreChoice chosen) {
@@ -312,7 +314,11 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
         }
         return fieldset(
                 RestorePageMessage.WHICH_NAMESPACES,
-                tag("div.sheet", selection, filters(chosen), targetNamespace(chosen)));
+                tag(
+                        "div.sheet",
+                        tag("div#differences", attr("data-follows", ChoiceForm.FROM), selection),
+                        filters(chosen),
+                        targetNamespace(chosen)));
     }
 
     /** A damaged backup, or a cluster that is down, leaves the form usable and offers the other backups. */
@@ -450,26 +456,44 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
         return choice(ChoiceForm.EXTENT, ChoiceForm.value(extent), isChosen, tag("b", label), tag("span", hint));
     }
 
-    private Html earlier(LocaleFormat format) {
-        return StatePages.part(RestorePageMessage.EARLIER_UNREADABLE, () -> earlierRestores(format));
+    private Html earlier(PageContext context) {
+        return StatePages.part(RestorePageMessage.EARLIER_UNREADABLE, () -> earlierRestores(context));
     }
 
-    private Html earlierRestores(LocaleFormat format) {
-        List<RestoreSummary> begun = jobs.begun(MAX_EARLIER_RESTORES);
+    private Html earlierRestores(PageContext context) {
+        LocaleFormat format = context.format();
+        boolean isAll = !context.request().parameter(ALL_RESTORES).isEmpty();
+        List<RestoreSummary> found = jobs.begun(isAll ? Integer.MAX_VALUE : MAX_EARLIER_RESTORES + 1);
+        List<RestoreSummary> begun =
+                isAll ? found : found.stream().limit(MAX_EARLIER_RESTORES).toList();
         Html header =
                 columns(RestorePageMessage.HEAD_WHEN, RestorePageMessage.HEAD_WHAT, RestorePageMessage.HEAD_RESULT);
         Set<String> undone = jobs.completeUndos().keySet();
         Html rows = each(
                 begun,
                 restore -> row(format, restore, undone.contains(restore.folder().id())));
-        return when(!begun.isEmpty(), sheet("earlier", RestorePageMessage.EARLIER, table(".stacked", header, rows)));
+        return when(
+                !begun.isEmpty(),
+                sheet(
+                        "earlier",
+                        RestorePageMessage.EARLIER,
+                        table(".stacked", header, rows),
+                        when(
+                                begun.size() < found.size(),
+                                p(link(
+                                        RestoreAddress.choose()
+                                                .with(ALL_RESTORES, "1")
+                                                .at("earlier"),
+                                        RestorePageMessage.ALL_EARLIER)))));
     }
 
     private Html row(LocaleFormat format, RestoreSummary restore, boolean isUndone) {
         Address page = RestoreAddress.of(restore.folder().id());
         Html began = format.time(restore.began().orElseThrow());
         return tr(
-                rowHead(tag("span.whole", link(page, began))),
+                rowHead(
+                        tag("span.whole", link(page, began)),
+                        tag("p.small.quiet", code(restore.folder().id()))),
                 td(what(format, restore.plan().header())),
                 td(isUndone ? Mark.BACK.with(RestorePageMessage.UNDONE) : result(restore)));
     }
@@ -481,7 +505,9 @@ record ChoosePage(ClusterData data, RestoreJobs jobs) {
 
     private static Html result(RestoreSummary one) {
         if (one.ended().isEmpty()) {
-            return Mark.WARN.with(RestorePageMessage.NOT_FINISHED);
+            return one.folder().state().isRunning()
+                    ? Mark.RUN.with(RestorePageMessage.STEP_RUNNING)
+                    : Mark.WARN.with(RestorePageMessage.NOT_FINISHED);
         }
         return one.complete()
                 ? Mark.OK.with(RestorePageMessage.DONE)

@@ -1,9 +1,18 @@
 package dev.jangada.server.pages.restore;
 
 import static dev.jangada.server.frame.Forms.*;
+import static dev.jangada.server.frame.Forms.buttonForm;
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.command;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.progressBar;
 import static dev.jangada.server.html.Attribute.*;
+import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
 
 import dev.jangada.restore.PlanHeader;
 import dev.jangada.restore.RestoreFlag;
@@ -22,6 +31,7 @@ import dev.jangada.server.login.Role;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** The fourth step: how far a restore has come. It goes on without the page. */
 record ProgressPage(ClusterData data) {
@@ -91,28 +101,30 @@ record ProgressPage(ClusterData data) {
                 "section#live.sheet",
                 attr("data-live"),
                 attr("aria-labelledby", "count"),
-                tag(
-                        "h2#count",
-                        text(
-                                RestorePageMessage.PROGRESS,
-                                done,
-                                writes,
-                                format.took(Duration.ofSeconds(Math.max(0, took.toSeconds()))))),
-                progressBar("count", done, writes),
-                stage.activity()
-                        .filter(activity -> activity.expectedBytes() > 0)
-                        .map(activity -> Html.all(
-                                tag(
-                                        "p#data",
-                                        text(
-                                                RestorePageMessage.DATA_PROGRESS,
-                                                format.size(activity.writtenBytes()),
-                                                format.size(activity.expectedBytes()))),
-                                progressBar("data", activity.writtenBytes(), activity.expectedBytes()))),
+                count(format, done, writes, Duration.ofSeconds(Math.max(0, took.toSeconds())), stage.activity()),
                 stage.activity()
                         .flatMap(RestoreStage.Activity::waiting)
                         .map(reason -> p(Mark.WAIT.with(reason.in(format.locale())))),
                 StepTable.of(format, restore, steps, true));
+    }
+
+    /** Volume data, dumps and hooks can take hours after the last object, so no full bar comes first. */
+    static Html count(
+            LocaleFormat format, long done, long writes, Duration took, Optional<RestoreStage.Activity> activity) {
+        Html objects = text(RestorePageMessage.PROGRESS, done, writes, format.took(took));
+        return activity.filter(now -> now.writtenBytes() < now.expectedBytes())
+                .map(now -> Html.all(
+                        tag(
+                                "h2#count",
+                                text(
+                                        RestorePageMessage.DATA_PROGRESS,
+                                        format.size(now.writtenBytes()),
+                                        format.size(now.expectedBytes()))),
+                        progressBar("count", now.writtenBytes(), now.expectedBytes()),
+                        p(objects)))
+                .orElseGet(() -> done < writes
+                        ? Html.all(tag("h2#count", objects), progressBar("count", done, writes))
+                        : Html.all(tag("h2#count", RestorePageMessage.STILL_RUNNING), p(objects)));
     }
 
     private static Html stop(PageContext context, RestoreStage stage, PlanHeader header) {

@@ -1,9 +1,26 @@
 package dev.jangada.server.pages.restore;
 
 import static dev.jangada.server.frame.Forms.*;
+import static dev.jangada.server.frame.Forms.buttonForm;
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.bullets;
+import static dev.jangada.server.frame.PageParts.button;
+import static dev.jangada.server.frame.PageParts.code;
+import static dev.jangada.server.frame.PageParts.command;
+import static dev.jangada.server.frame.PageParts.fact;
+import static dev.jangada.server.frame.PageParts.facts;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.p;
+import static dev.jangada.server.frame.PageParts.section;
+import static dev.jangada.server.frame.PageParts.sheet;
 import static dev.jangada.server.html.Attribute.*;
+import static dev.jangada.server.html.Attribute.attr;
+import static dev.jangada.server.html.Attribute.attrIf;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.link;
+import static dev.jangada.server.html.Html.tag;
+import static dev.jangada.server.html.Html.text;
+import static dev.jangada.server.html.Html.when;
 
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.restore.ApplyMessage;
@@ -317,11 +334,10 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
         return Files.exists(report.folder().before());
     }
 
-    private static Html next(
-            PageContext context, RestoreStage stage, RestoreReport report, ConsequenceSummary consequences) {
+    private Html next(PageContext context, RestoreStage stage, RestoreReport report, ConsequenceSummary consequences) {
         PlanHeader header = report.plan().header();
         var items = new ArrayList<Html>();
-        if (consequences.leavesStopped()) {
+        if (consequences.leavesStopped() && !jobs.isStarted(report.folder())) {
             items.add(item(
                     RestorePageMessage.START_HINT,
                     actionButton(context, stage, RestoreAddress.START, "button.main", RestorePageMessage.PLAN_START)));

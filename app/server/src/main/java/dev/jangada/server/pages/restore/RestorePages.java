@@ -1,7 +1,10 @@
 package dev.jangada.server.pages.restore;
 
 import static dev.jangada.server.frame.PageParts.*;
+import static dev.jangada.server.frame.PageParts.head;
+import static dev.jangada.server.frame.PageParts.mainAction;
 import static dev.jangada.server.html.Html.*;
+import static dev.jangada.server.html.Html.text;
 
 import dev.jangada.restore.ConsequenceSummary;
 import dev.jangada.restore.Plan;
@@ -87,7 +90,7 @@ public final class RestorePages implements PageHandler, FormHandler {
         return RestoreReport.of(folder(stage));
     }
 
-    private static Page notPlanned(LocaleFormat format, RestoreStage stage) {
+    private Page notPlanned(LocaleFormat format, RestoreStage stage) {
         Html title = text(RestorePageMessage.NOT_PLANNED);
         return Page.of(
                 title,
@@ -96,7 +99,9 @@ public final class RestorePages implements PageHandler, FormHandler {
                         RestoreStep.PLAN.among(format),
                         Mark.BAD.headline(title),
                         stage.problem().map(Sentences::paragraph),
-                        mainAction(RestoreAddress.choose(), RestorePageMessage.CHOOSE_AGAIN)));
+                        mainAction(
+                                jobs.choice(stage.id()).map(ChoiceForm::address).orElseGet(RestoreAddress::choose),
+                                RestorePageMessage.CHOOSE_AGAIN)));
     }
 
     /** The last question; a restore that was confirmed already shows how far it has come. */

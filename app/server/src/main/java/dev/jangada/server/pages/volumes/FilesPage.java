@@ -104,6 +104,7 @@ public record FilesPage(ClusterData data, AuditLog log) {
         });
         long left = count.get() - skip - rows.size();
         Html table = table(
+                ".files",
                 columns(
                         VolumesPageMessage.HEAD_NAME,
                         column(".num", VolumesPageMessage.HEAD_SIZE),

@@ -33,6 +33,7 @@ import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.frame.Section;
+import dev.jangada.server.html.Attribute;
 import dev.jangada.server.html.Html;
 import dev.jangada.server.login.Role;
 import dev.jangada.volumes.store.VolumeName;
@@ -58,7 +59,11 @@ record VolumePage(ClusterData data, VolumeInventory.Volume volume) {
                         context.format(),
                         volume.hold().stream().toList(),
                         data.cluster().hints()),
-                volume.best().map(copy -> restore(context, copy)),
+                copies.stream()
+                        .filter(copy -> copy.source().equals(context.request().parameter(VolumesPage.SOURCE_FIELD)))
+                        .findFirst()
+                        .or(volume::best)
+                        .map(copy -> restore(context, copy)),
                 when(
                         !copies.isEmpty(),
                         sheet(
@@ -115,34 +120,49 @@ record VolumePage(ClusterData data, VolumeInventory.Volume volume) {
         VolumeName name = volume.name();
         String source = copy.source();
         boolean isDeleted = volume.state() == VolumeInventory.State.DELETED;
+        boolean isInPlace = copy.data().hasFiles() && !isDeleted;
+        Attribute follows = attr("data-follows", VolumesPage.SOURCE_FIELD);
         return sheet(
                 "restore",
-                text(VolumesPageMessage.RESTORE, format.moment(copy.data().time())),
-                when(copy.data().summary().isUnprotected(), p(Mark.WARN.with(VolumesPageMessage.RESTORE_UNPROTECTED))),
+                tag(
+                        "span#chosen",
+                        follows,
+                        text(
+                                VolumesPageMessage.RESTORE,
+                                format.moment(copy.data().time()))),
                 when(
-                        copy.data().hasFiles() && !isDeleted,
+                        isInPlace,
                         p(VolumesPageMessage.RESTORE_IN_PLACE),
-                        when(context.may(Role.VIEW), form(context, copy)),
+                        when(context.may(Role.VIEW), form(context, copy))),
+                tag(
+                        "div#ways",
+                        follows,
+                        when(
+                                copy.data().summary().isUnprotected(),
+                                p(Mark.WARN.with(VolumesPageMessage.RESTORE_UNPROTECTED))),
+                        when(
+                                isInPlace,
+                                commandBox(data.commandLine(
+                                        "volumes", "restore", name.name(), "-n", name.namespace(), "--from", source))),
+                        when(
+                                copy.data().hasFiles() && copy.backup().isPresent(),
+                                p(VolumesPageMessage.RESTORE_DELETED),
+                                commandBox(data.commandLine("restore", "--from", source, "-n", name.namespace()))),
+                        p(copy.data().hasFiles() ? VolumesPageMessage.RESTORE_FILES : VolumesPageMessage.RESTORE_DUMP),
                         commandBox(data.commandLine(
-                                "volumes", "restore", name.name(), "-n", name.namespace(), "--from", source))),
-                when(
-                        copy.data().hasFiles() && copy.backup().isPresent(),
-                        p(VolumesPageMessage.RESTORE_DELETED),
-                        commandBox(data.commandLine("restore", "--from", source, "-n", name.namespace()))),
-                p(copy.data().hasFiles() ? VolumesPageMessage.RESTORE_FILES : VolumesPageMessage.RESTORE_DUMP),
-                commandBox(data.commandLine(
-                        "volumes",
-                        "restore",
-                        name.name(),
-                        "-n",
-                        name.namespace(),
-                        "--from",
-                        source,
-                        "--to-dir",
-                        name.name())),
-                copy.backup()
-                        .map(backup ->
-                                tag("p.actions", button(FilesPage.address(backup, name), VolumesPageMessage.BROWSE))));
+                                "volumes",
+                                "restore",
+                                name.name(),
+                                "-n",
+                                name.namespace(),
+                                "--from",
+                                source,
+                                "--to-dir",
+                                name.name())),
+                        copy.backup()
+                                .map(backup -> tag(
+                                        "p.actions",
+                                        button(FilesPage.address(backup, name), VolumesPageMessage.BROWSE)))));
     }
 
     private Html row(LocaleFormat format, VolumeInventory.Copy copy) {
