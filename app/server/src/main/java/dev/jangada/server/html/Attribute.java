@@ -20,7 +20,10 @@ public final class Attribute {
     /** The value, escaped. */
     private final String markup;
 
-    private Attribute(String name, String markup) {
+    private final Optional<Address> address;
+
+    private Attribute(String name, String markup, Optional<Address> address) {
+        this.address = address;
         this.name = name;
         this.markup = markup;
     }
@@ -37,7 +40,7 @@ public final class Attribute {
                 || REFUSED.contains(name)) {
             throw new IllegalArgumentException(name);
         }
-        return new Attribute(name, Html.escaped(value));
+        return new Attribute(name, Html.escaped(value), Optional.empty());
     }
 
     /** An attribute without a value, such as {@code required}. */
@@ -59,7 +62,11 @@ public final class Attribute {
         if (!ADDRESSES.contains(name)) {
             throw new IllegalArgumentException(name);
         }
-        return new Attribute(name, address.markup());
+        return new Attribute(name, address.markup(), Optional.of(address));
+    }
+
+    Optional<Address> address() {
+        return address;
     }
 
     void addTo(StringBuilder head) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,6 +45,8 @@ public final class Html {
     /** As {@link #PATH_PREFIX}, for {@link Address#ROOT}. */
     static final String ROOT_PREFIX = "\1";
 
+    private static final ScopedValue<Predicate<Address>> IS_CLOSED = ScopedValue.newInstance();
+
     /** Each part appends its markup in a language. */
     private final List<BiConsumer<StringBuilder, Locale>> parts;
 
@@ -75,11 +78,27 @@ public final class Html {
         }
         var inside = new ArrayList<BiConsumer<StringBuilder, Locale>>();
         add(head, inside, content);
+        var within = new Html(List.copyOf(inside));
         inside.addFirst((out, _) -> out.append(head).append('>'));
         if (!WITHOUT_END.contains(name)) {
             inside.add((out, _) -> out.append("</").append(name).append('>'));
         }
-        return new Html(inside);
+        var element = new Html(inside);
+        return name.equals("a") ? element.unlessClosed(content, selector.contains(".button") ? NONE : within) : element;
+    }
+
+    private Html unlessClosed(Object[] content, Html otherwise) {
+        Optional<Address> target = Stream.of(content)
+                .flatMap(each -> each instanceof Attribute attribute ? attribute.address().stream() : Stream.empty())
+                .findFirst();
+        return localized(
+                _ -> IS_CLOSED.isBound() && target.filter(IS_CLOSED.get()).isPresent() ? otherwise : this);
+    }
+
+    /** This piece without links to some addresses: they become text, or disappear if they look like buttons. */
+    public Html withoutLinksTo(Predicate<Address> isClosed) {
+        return new Html(
+                List.of((out, locale) -> ScopedValue.where(IS_CLOSED, isClosed).run(() -> appendTo(out, locale))));
     }
 
     /** Several pieces, one after the other. */

@@ -171,7 +171,9 @@ final class ClusterPages implements Site {
                 ClusterRoutes.sections(context.role()),
                 writer.isInFleet(),
                 !session.account().isFromProxy());
-        Html html = writer.frame(name, data.server()).around(context, menu, page);
+        Html html = writer.frame(name, data.server())
+                .around(context, menu, page)
+                .withoutLinksTo(link -> ClusterRoutes.isClosed(context, link));
         writer.send(response, page.status(), context.format(), html);
     }
 

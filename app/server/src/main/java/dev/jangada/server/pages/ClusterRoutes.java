@@ -3,8 +3,10 @@ package dev.jangada.server.pages;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.FormAnswer;
 import dev.jangada.server.frame.FormHandler;
+import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.frame.PageHandler;
 import dev.jangada.server.frame.Section;
+import dev.jangada.server.html.Address;
 import dev.jangada.server.http.Request;
 import dev.jangada.server.jobs.BackupJobs;
 import dev.jangada.server.jobs.DrillJobs;
@@ -104,6 +106,16 @@ final class ClusterRoutes {
         boolean isOpen = request.method().equals("GET")
                 && WITHOUT_CONTENTS.matcher(String.join("/", request.path())).matches();
         return isOpen ? Role.MONITOR : Role.VIEW;
+    }
+
+    /** Whether a link leads to another page, and the user's role may not open that. */
+    static boolean isClosed(PageContext context, Address link) {
+        if (context.role().includes(Role.VIEW) || !link.toString().startsWith("/")) {
+            return false;
+        }
+        Request request = Request.forPage(link.toString().replaceFirst("[?#].*", ""));
+        return !request.path().equals(context.request().path())
+                && !context.role().includes(lowestRole(request));
     }
 
     /** The sections that a role may open. */

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.repository.Repository;
 import dev.jangada.server.data.ClusterData;
+import dev.jangada.server.http.Request;
 import dev.jangada.server.jobs.Jobs;
 import dev.jangada.server.login.AuditLog;
+import dev.jangada.server.login.Role;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -206,6 +208,12 @@ class FleetAccessTest {
                 HttpResponse<String> response = send(eva, key, request);
                 assertThat(response.body()).as("%s", request).doesNotContain(CONTENTS);
                 if (response.statusCode() != 403) {
+                    assertThat(Pattern.compile("<a [^>]*href=\"" + PREFIX + "(/[^\"?#]*)")
+                                    .matcher(response.body())
+                                    .results()
+                                    .map(link -> link.group(1)))
+                            .as("the links of %s", request)
+                            .allMatch(path -> ClusterRoutes.lowestRole(Request.forPage(path)) == Role.MONITOR);
                     open.add(request.getFirst()
                             + " "
                             + request.getLast()
