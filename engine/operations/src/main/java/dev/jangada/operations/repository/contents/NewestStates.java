@@ -152,7 +152,8 @@ public final class NewestStates {
         });
         Map<String, Stored> held = held();
         held.forEach((name, copy) -> keepNewer(newest, name, copy));
-        useLastGoodMoments(newest, current);
+        // Without the last recorded moment, any namespace may have been deleted since its backup.
+        useLastGoodMoments(newest, recorded.isPresent() ? current : Set.of());
         return new Namespaces(latest.map(Stored::of), recorded, covered, newest, current, held);
     }
 
