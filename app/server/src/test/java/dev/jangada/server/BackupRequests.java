@@ -4,6 +4,7 @@ import dev.jangada.backup.create.BackupRequest;
 import dev.jangada.backup.create.CreateProgress;
 import dev.jangada.backup.create.EtcdSnapshotRequest;
 import dev.jangada.backup.hosts.Workstation;
+import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import java.nio.file.Path;
@@ -49,6 +50,25 @@ public final class BackupRequests {
                 request.selection(),
                 request.isPart(),
                 others,
+                request.warnings(),
+                request.tool(),
+                request.workFolder(),
+                request.clock(),
+                request.parallelism(),
+                request.progress());
+    }
+
+    /** As with {@code backup create -n}. */
+    public static BackupRequest withNamespace(BackupRequest request, String namespace) {
+        return new BackupRequest(
+                request.cluster(),
+                request.etcd(),
+                request.api(),
+                request.hosts(),
+                request.workstation(),
+                Selection.ALL.withNamespaces(List.of(Glob.of(namespace)), List.of()),
+                true,
+                request.tags(),
                 request.warnings(),
                 request.tool(),
                 request.workFolder(),

@@ -96,6 +96,16 @@ class ChangesInBrowserTest {
                 assertThat(tab.run("document.querySelector('[name=from]:checked').value")
                                 .asText())
                         .contains("@");
+                String chosen = "document.querySelector('[name=from]:checked').value";
+                String beforeDeletion = tab.run(chosen).asText();
+                open(tab, server.address() + "/restore");
+                assertThat(tab.run(chosen).asText()).isEqualTo(beforeDeletion);
+
+                open(tab, server.address() + "/changes");
+                assertThat(tab.run("document.querySelector('.recorded tbody tr td:last-child a').href")
+                                .asText())
+                        .as("just before the namespace was deleted")
+                        .contains("at=" + beforeDeletion.substring(beforeDeletion.indexOf('@') + 1) + "&");
             }
         }
     }

@@ -72,6 +72,11 @@ class HoldsInBrowserTest {
             assertThat(tab.heading()).startsWith("0 of 1 volume");
             tab.click("shop/db");
             tab.await("jangada volumes restore db -n shop --from backup:" + good);
+            tab.run("{ const field = document.querySelector('#from'); field.value = 'backup:" + empty
+                    + "'; field.dispatchEvent(new Event('change', {bubbles: true})); }");
+            tab.await("jangada volumes restore db -n shop --from backup:" + empty);
+            assertThat(tab.run("document.querySelector('#ways a.button').href").asText())
+                    .contains("/backups/" + empty + "/files");
             assertThat(tab.complaints()).isEmpty();
         }
     }

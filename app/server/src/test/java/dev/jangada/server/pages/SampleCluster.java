@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 
 /**
  * The user of a cluster whose repository has what five weeks of nightly runs leave: nights that retention has removed, two that failed, one
@@ -206,6 +207,40 @@ final class SampleCluster {
                     .backup()
                     .id()
                     .brief();
+        }
+    }
+
+    /** Leaves a verified backup of some objects. */
+    Backup backUp(FakeSource objects, Duration age, UnaryOperator<BackupRequest> change) {
+        BackupRequest request = BackupRequests.withClock(
+                BackupRequests.of(
+                        "production",
+                        Optional.empty(),
+                        Optional.of(objects),
+                        TOOL,
+                        Path.of(System.getProperty("java.io.tmpdir"))),
+                Clock.fixed(Instant.now().minus(age), ZoneOffset.UTC));
+        try (Repository repository = repository()) {
+            Backup backup =
+                    new Backups(repository).create(change.apply(request)).backup();
+            new EvidenceStore(repository).add(done(Evidence.Kind.VERIFY, backup, Duration.ZERO));
+            return backup;
+        }
+    }
+
+    /** Leaves the record of a verification. */
+    void verified(Backup backup, Evidence.Verdict verdict) {
+        try (Repository repository = repository()) {
+            new EvidenceStore(repository)
+                    .add(Evidence.of(
+                            Evidence.Kind.VERIFY,
+                            backup,
+                            Instant.now(),
+                            Duration.ZERO,
+                            verdict,
+                            TOOL,
+                            Map.of(),
+                            List.of()));
         }
     }
 
