@@ -1,16 +1,19 @@
 package dev.jangada.server.data;
 
 import dev.jangada.backup.evidence.EvidenceEntry;
+import dev.jangada.backup.format.Backup;
 import dev.jangada.settings.RetentionSettings;
 import dev.jangada.settings.ScheduleSettings;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.Period;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -53,13 +56,21 @@ public record Night(LocalDate date, State state, Optional<ListedBackup> backup) 
      * @param retention by which a day is told whose backup was removed from one that never had any
      */
     public static List<Night> of(
-            BackupList list, ZoneId zone, LocalDate today, ScheduleSettings schedule, RetentionSettings retention) {
+            BackupList all, ZoneId zone, LocalDate today, ScheduleSettings schedule, RetentionSettings retention) {
         LocalDate first = today.with(DayOfWeek.MONDAY).minusWeeks(WEEKS - 1L);
-        Set<LocalDate> before = list.evidence().stream()
+        // A backup of some objects leaves the others without one that night.
+        Map<Boolean, List<ListedBackup>> byPart = all.backups().stream()
+                .collect(Collectors.partitioningBy(one -> one.backup().holds() == Backup.Holds.PART));
+        List<ListedBackup> full = byPart.getOrDefault(false, List.of());
+        Set<Instant> ofParts = byPart.getOrDefault(true, List.of()).stream()
+                .map(part -> part.backup().time())
+                .collect(Collectors.toSet());
+        Set<LocalDate> before = all.evidence().stream()
                 .map(EvidenceEntry::about)
+                .filter(about -> !ofParts.contains(about.time()))
                 .map(about -> LocalDate.ofInstant(about.time(), zone))
                 .collect(Collectors.toSet());
-        Set<LocalDate> kept = list.backups().stream()
+        Set<LocalDate> kept = full.stream()
                 .filter(backup -> !backup.isMisdated())
                 .map(backup -> LocalDate.ofInstant(backup.backup().time(), zone))
                 .collect(Collectors.toSet());
@@ -68,7 +79,7 @@ public record Night(LocalDate date, State state, Optional<ListedBackup> backup) 
         var nights = new ArrayList<Night>();
         for (int i = 0; i < WEEKS * DAYS; i++) {
             LocalDate date = first.plusDays(i);
-            Optional<ListedBackup> best = list.backups().stream()
+            Optional<ListedBackup> best = full.stream()
                     .filter(backup -> !backup.isMisdated()
                             && LocalDate.ofInstant(backup.backup().time(), zone).equals(date))
                     .min(Comparator.comparing(ListedBackup::state));
@@ -87,7 +98,7 @@ public record Night(LocalDate date, State state, Optional<ListedBackup> backup) 
                             date.plusDays(1).atStartOfDay(zone).toInstant())) {
                 state = State.NONE;
             } else {
-                state = wouldBeKept(date, kept, list, zone, retention) ? State.MISSING : State.REMOVED;
+                state = wouldBeKept(date, kept, full, zone, retention) ? State.MISSING : State.REMOVED;
             }
             nights.add(new Night(date, state, best));
         }
@@ -96,9 +107,9 @@ public record Night(LocalDate date, State state, Optional<ListedBackup> backup) 
 
     /** Whether the rules keep a backup of a day, so that there was none if it is not there. */
     private static boolean wouldBeKept(
-            LocalDate date, Set<LocalDate> kept, BackupList list, ZoneId zone, RetentionSettings retention) {
+            LocalDate date, Set<LocalDate> kept, List<ListedBackup> full, ZoneId zone, RetentionSettings retention) {
         long laterDays = kept.stream().filter(date::isBefore).count();
-        long later = list.backups().stream()
+        long later = full.stream()
                 .filter(backup ->
                         LocalDate.ofInstant(backup.backup().time(), zone).isAfter(date))
                 .count();

@@ -194,6 +194,17 @@ class NightTest {
     }
 
     @Test
+    void aBackupOfSomeObjectsFillsNoNight() {
+        LocalDate day = TODAY.minusDays(1);
+        List<ListedBackup> backups = List.of(
+                backup(TODAY.minusDays(2), BackupState.VERIFIED),
+                backup(day, BackupState.VERIFIED, Backup.COMPLETE, "jangada-part=0123456789abcdef"));
+
+        assertThat(on(nights(backups, List.of(verified(day)), 14), day.toString()))
+                .isEqualTo(State.MISSING);
+    }
+
+    @Test
     void evidenceTellsOfABackupThatIsGone() {
         List<Night> nights = nights(last(3), List.of(verified(LocalDate.parse("2026-12-14"))), 14);
         assertThat(on(nights, "2026-12-14")).isEqualTo(State.REMOVED);
