@@ -92,9 +92,12 @@ class VolumesInBrowserTest {
                     data.file(SampleCluster.MARKUP, plain, new byte[2000]);
                     data.file(ODD_NAME, plain, CONTENT.getBytes(StandardCharsets.UTF_8));
                     data.symlink("current", plain, "/etc/passwd");
+                    data.symlink("d".repeat(200), plain, "invoices");
                     try (DirectoryWriter invoices = data.directory("invoices", plain)) {
                         IntStream.range(0, MANY_FILES)
-                                .forEach(i -> invoices.file("%04d.pdf".formatted(i), plain, new byte[1]));
+                                .mapToObj(i -> i + ".pdf")
+                                .sorted()
+                                .forEach(name -> invoices.file(name, plain, new byte[1]));
                     }
                 }
                 var summary = new VolumeSummary(
@@ -183,10 +186,13 @@ class VolumesInBrowserTest {
             assertThat(tab.heading()).isEqualTo("Files in shop/uploads");
 
             tab.click("invoices/");
-            tab.await("0499.pdf");
+            tab.await("499.pdf");
+            assertThat(tab.text())
+                    .containsPattern("\\n9.pdf.*\\s+(Download\\s+)?10.pdf")
+                    .doesNotContain("500.pdf");
             tab.click("Next entry");
-            tab.await("0500.pdf");
-            assertThat(tab.text()).doesNotContain("0499.pdf");
+            tab.await("500.pdf");
+            assertThat(tab.text()).doesNotContain("499.pdf");
             assertThat(tab.complaints()).isEmpty();
         }
     }

@@ -92,16 +92,15 @@ public record FilesPage(ClusterData data, AuditLog log) {
         LocaleFormat format = context.format();
         String wanted = context.request().parameter(SKIP_PARAMETER);
         long skip = wanted.matches("\\d{1,9}") ? Long.parseLong(wanted) : 0;
-        var rows = new ArrayList<Html>();
+
         var count = new AtomicLong();
         Address root = address(backup, volume.name());
         // A block volume is a single file.
         boolean isFile = files.root().type() == NodeType.FILE;
-        files.list(path.toString(), node -> {
-            if (count.getAndIncrement() >= skip && rows.size() < MAX_ROWS) {
-                rows.add(row(context, root, isFile ? path : path.child(node.name()), node));
-            }
-        });
+        files.list(path.toString(), _ -> count.incrementAndGet());
+        List<Html> rows = NameOrder.page(files, path.toString(), count.get(), skip, MAX_ROWS).stream()
+                .map(node -> row(context, root, isFile ? path : path.child(node.name()), node))
+                .toList();
         long left = count.get() - skip - rows.size();
         Html table = table(
                 ".files",
