@@ -6,12 +6,21 @@ import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.NumberTag;
 import dev.jangada.backup.format.Pin;
+import dev.jangada.files.journal.Journal;
+import dev.jangada.kube.model.Json;
 import dev.jangada.lab.source.FakeSource;
+import dev.jangada.restore.Action;
+import dev.jangada.restore.RestoreFolder;
+import dev.jangada.restore.Restores;
 import dev.jangada.server.BackupRequests;
+import dev.jangada.server.pages.restore.SamplePlan;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NewestStateTest {
 
     private final List<String> links = new CopyOnWriteArrayList<>();
+    private Restores restores;
     private Backup full;
     private Backup damaged;
     private Backup ofPhotos;
@@ -52,6 +62,7 @@ class NewestStateTest {
                 request -> BackupRequests.withTags(
                         BackupRequests.withNamespace(request, "photos"),
                         List.of("before-upgrade", NumberTag.KEEP_FOR.of(Pin.OF_TAGGED.toSeconds()))));
+        restores = sample.served().cluster().restores();
         server = PageServer.start(0, sample.changeable(), (_, link) -> links.add(link));
         browser = new BrowserSession(server.address());
         browser.get(links.getLast());
@@ -174,5 +185,26 @@ class NewestStateTest {
                         .firstValue("Location")
                         .orElseThrow()))
                 .contains("/restore?from=backup%3A" + full.id().brief() + "&amp;namespace=shop&amp;names=app");
+    }
+
+    @Test
+    void allEarlierRestoresAreListedAndARunningOneIsToldApart() throws Exception {
+        var begun = new ArrayList<RestoreFolder>();
+        for (int i = 0; i < 11; i++) {
+            RestoreFolder restore = restores.create();
+            var _ = SamplePlan.write(restore.plan(), Action.CREATE, 1);
+            try (Journal journal = Journal.open(restore.journal())) {
+                journal.append(Json.object().put("began", Instant.now().toString()));
+            }
+            begun.add(restore);
+        }
+
+        try (FileChannel _ = begun.getLast().state().lock()) {
+            assertThat(page("/restore"))
+                    .containsOnlyOnce("<span>running</span>")
+                    .contains("not finished", "Show all restores")
+                    .doesNotContain(begun.getFirst().id());
+        }
+        assertThat(page("/restore?all=1")).contains(begun.getFirst().id()).doesNotContain("Show all restores");
     }
 }
