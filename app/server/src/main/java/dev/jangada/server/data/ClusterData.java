@@ -25,6 +25,7 @@ import dev.jangada.operations.source.SourceName.StoredBackup;
 import dev.jangada.operations.source.SourceOpener;
 import dev.jangada.operations.status.CollectStatus;
 import dev.jangada.operations.status.DiagnosedStatus;
+import dev.jangada.operations.status.ExpectedProtection;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -403,9 +404,12 @@ public final class ClusterData implements AutoCloseable {
     }
 
     private VolumeInventory readVolumes() {
-        AgeLimit limit = VolumeInventory.maxAge(settings(), maxAge());
         return VolumeInventory.read(
-                listing(), name, this::openCluster, time -> time.isBefore(recently(limit.of(time))));
+                listing(),
+                name,
+                this::openCluster,
+                new ExpectedProtection(cluster().withName(Optional.of(name)), name, clock)
+                        .overdueVolumes(browse().repository()));
     }
 
     /** The changes that a recorder has stored in the repository. */

@@ -34,6 +34,7 @@ import dev.jangada.settings.Settings;
 import dev.jangada.settings.VolumeSettings;
 import dev.jangada.volumes.maintenance.VolumeStatusReader;
 import dev.jangada.volumes.schedule.VolumeRules;
+import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import java.nio.file.Files;
 import java.time.Clock;
@@ -43,7 +44,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * What the settings and the state of this machine say about the protection of a cluster. A status compares the repository with it.
@@ -151,13 +154,25 @@ public final class ExpectedProtection {
                                 .last(Evidence.Kind.VOLUMES, name));
     }
 
+    /** Whether a volume is overdue if its newest backup is from some time. Its interval decides, if it has one. */
+    public BiPredicate<VolumeName, Instant> overdueVolumes(Repository repository) {
+        Map<String, Duration> own = volumes(repository).stream()
+                .flatMap(status -> status.intervals().stream())
+                .collect(Collectors.toMap(VolumeStatus.Interval::volume, VolumeStatus.Interval::maxAge));
+        AgeLimit usual = limitAfter(cluster.settings().volumes().every().every().orElse(Duration.ZERO));
+        return (volume, time) ->
+                time.plus(own.getOrDefault(volume.toString(), usual.of(time))).isBefore(clock.instant());
+    }
+
+    /** The age of a run counts from its start, so the limit includes the time that the next one may take. */
+    private AgeLimit limitAfter(Duration every) {
+        return maxAge().after(every).plus(cluster.settings().volumes().timeout());
+    }
+
     private VolumeStatus.Reader volumeReader() {
         VolumeSettings volumes = cluster.settings().volumes();
-        // The age of a run counts from its start, so the limit includes the time that the next one may take.
-        Optional<AgeLimit> maxAge = volumes.every()
-                .every()
-                .filter(_ -> volumes.enabled())
-                .map(every -> maxAge().after(every).plus(volumes.timeout()));
+        Optional<AgeLimit> maxAge =
+                volumes.every().every().filter(_ -> volumes.enabled()).map(this::limitAfter);
         return new VolumeStatusReader(name, maxAge, this::limitOf);
     }
 
@@ -169,7 +184,7 @@ public final class ExpectedProtection {
             return Optional.empty();
         }
         if (!rules.isFrequent(every)) {
-            return Optional.of(maxAge().after(every).plus(settings.volumes().timeout()));
+            return Optional.of(limitAfter(every));
         }
         // The age counts from the start of one backup to the end of the next.
         var usual = AgeLimit.fixed(every.plus(settings.timerInterval().orElse(Duration.ZERO))

@@ -22,6 +22,7 @@ import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.store.MissedInterval;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeStore;
 import java.io.IOException;
@@ -31,12 +32,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -232,14 +236,25 @@ class ApplicationSchedulesTest {
         }
     }
 
+    /** The list of volumes, which the pages show, must agree with the status. */
     private List<String> overdue() {
-        return read(
-                machine.disk,
-                (cluster, repository) -> new ExpectedProtection(cluster, Machine.NAME, life.time)
-                        .volumes(repository).orElseThrow().intervals().stream()
-                                .filter(interval -> interval.isMissed(life.time.now()))
-                                .map(interval -> interval.volume())
-                                .toList());
+        return read(machine.disk, (cluster, repository) -> {
+            var expected = new ExpectedProtection(cluster, Machine.NAME, life.time);
+            List<String> missed = expected.volumes(repository).orElseThrow().intervals().stream()
+                    .filter(interval -> interval.isMissed(life.time.now()))
+                    .map(interval -> interval.volume())
+                    .toList();
+            BiPredicate<VolumeName, Instant> isOld = expected.overdueVolumes(repository);
+            VolumeCatalog stored = new VolumeStore(repository).catalog(Optional.empty());
+            assertThat(Stream.of(ORDERS, "shop/photos")
+                            .filter(volume -> stored.history(name(volume)).stream()
+                                    .map(VolumeBackup::time)
+                                    .max(Comparator.naturalOrder())
+                                    .filter(time -> isOld.test(name(volume), time))
+                                    .isPresent()))
+                    .containsExactlyElementsOf(missed);
+            return missed;
+        });
     }
 
     @Test

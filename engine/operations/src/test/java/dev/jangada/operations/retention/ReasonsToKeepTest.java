@@ -33,6 +33,7 @@ import dev.jangada.repository.format.Snapshot;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -91,6 +92,7 @@ class ReasonsToKeepTest {
         var hold = new Hold(Hold.ETCD, HoldReason.UNREAD, night(13), Optional.of(Hold.Copy.at(held.time(), 1)));
         Backup newest = stored.backUp(20, NumberTag.SEQUENCE.of(1), hold.tag());
         Backup misdated = stored.backUp(50_000);
+        Id ofApplication = partOfAnApplication();
         Id incomplete = incompleteBackupOfAnotherCluster();
         RetentionPolicy policy =
                 KEEP_ONE.keepTagged(Set.of("keep")).keepWithin(RetentionPeriod.LAST, ResticDuration.parse("1d"));
@@ -108,6 +110,7 @@ class ReasonsToKeepTest {
         check(plan, verified.id(), "last-verified-stays", "newest-verified");
         check(plan, newest.id(), "last-complete-stays", "within", "last", "newest-complete", "created-last");
         check(plan, misdated.id(), ALLOWED, "misdated");
+        check(plan, ofApplication, ALLOWED, "with-volumes");
         check(plan, incomplete, "last-stays", "within", "last", "newest", "created-last");
 
         plan = plan(Request.scheduled(
@@ -299,17 +302,18 @@ class ReasonsToKeepTest {
     }
 
     private Id incompleteBackupOfAnotherCluster() {
-        List<String> tags = List.of(Backup.TAG, Backup.INCOMPLETE, NumberTag.SEQUENCE.of(1));
+        return bare("not-" + CLUSTER, night(0), Backup.INCOMPLETE, NumberTag.SEQUENCE.of(1));
+    }
+
+    private Id partOfAnApplication() {
+        return bare(CLUSTER, night(20).minusSeconds(60), Backup.COMPLETE, "jangada-part=1", Backup.OF_APPLICATION);
+    }
+
+    private Id bare(String cluster, Instant time, String... tags) {
+        List<String> all = Stream.concat(Stream.of(Backup.TAG), Stream.of(tags)).toList();
         try (var writer = stored.repository().write(Optional.empty())) {
             return writer.finish(tree -> new Snapshot(
-                            night(0),
-                            tree,
-                            Optional.empty(),
-                            List.of(Backup.OBJECTS_PATH),
-                            "not-" + CLUSTER,
-                            "",
-                            tags,
-                            ""))
+                            time, tree, Optional.empty(), List.of(Backup.OBJECTS_PATH), cluster, "", all, ""))
                     .id();
         }
     }

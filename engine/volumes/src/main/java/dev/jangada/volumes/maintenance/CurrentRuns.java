@@ -10,44 +10,50 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Reads the records that say how the volumes stand: the newest run of all PVCs, the runs after it, and the newest run of each interval.
  * That can be an earlier one, because a run of all PVCs leaves the frequent volumes out, and stores its record hours after it began.
  */
-final class CurrentRuns {
+public final class CurrentRuns {
 
-    private final VolumeRuns store;
+    private final Function<VolumeRuns.Entry, Optional<VolumeRun>> reader;
     private final NavigableMap<VolumeName, VolumeRun.Interval> intervals = new TreeMap<>();
 
-    CurrentRuns(VolumeRuns store) {
-        this.store = store;
+    /** The reader returns nothing for a record that is to be skipped. */
+    public CurrentRuns(Function<VolumeRuns.Entry, Optional<VolumeRun>> reader) {
+        this.reader = reader;
     }
 
     /**
      * What each of those runs still says, in the order of writing.
      *
      * @param entries all runs in that order
-     * @param full the place of the newest run of all PVCs
      */
-    Map<VolumeRuns.Entry, VolumeRun> read(List<VolumeRuns.Entry> entries, int full) {
+    public Map<VolumeRuns.Entry, VolumeRun> read(List<VolumeRuns.Entry> entries) {
+        int full = Math.max(
+                0, entries.stream().map(VolumeRuns.Entry::isFull).toList().lastIndexOf(true));
         var newestOfInterval = new HashMap<String, VolumeRuns.Entry>();
         entries.forEach(entry -> entry.application().ifPresent(key -> newestOfInterval.put(key, entry)));
         var later = new LinkedHashMap<VolumeRuns.Entry, VolumeRun>();
         for (VolumeRuns.Entry entry : entries.subList(full, entries.size())) {
             if (entry.application().isEmpty() || newestOfInterval.containsValue(entry)) {
-                later.put(entry, note(entry, store.read(entry)));
+                reader.apply(entry).ifPresent(run -> later.put(entry, note(entry, run)));
             }
         }
         var runs = new LinkedHashMap<VolumeRuns.Entry, VolumeRun>();
         for (VolumeRuns.Entry entry : entries.subList(0, full)) {
             if (newestOfInterval.containsValue(entry)
                     && intervals.keySet().stream().anyMatch(name -> isAbout(entry, name))) {
-                VolumeRun run = store.read(entry).only(intervals::containsKey);
-                run.intervals()
-                        .forEach(interval -> intervals.merge(interval.name(), interval, CurrentRuns::withNewerBackup));
-                runs.put(entry, run);
+                reader.apply(entry).map(run -> run.only(intervals::containsKey)).ifPresent(run -> {
+                    run.intervals()
+                            .forEach(interval ->
+                                    intervals.merge(interval.name(), interval, CurrentRuns::withNewerBackup));
+                    runs.put(entry, run);
+                });
             }
         }
         runs.putAll(later);

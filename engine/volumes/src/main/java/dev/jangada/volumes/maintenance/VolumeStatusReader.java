@@ -54,9 +54,6 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge, Inte
         if (entries.isEmpty() && maxAge.isEmpty()) {
             return Optional.empty();
         }
-        // A later run of some volumes resolves the gaps that it has stored, and adds its own.
-        int first = Math.max(
-                0, entries.stream().map(VolumeRuns.Entry::isFull).toList().lastIndexOf(true));
         Optional<VolumeStatus.Run> newest = Optional.empty();
         Optional<LocalizedMessage> failure = Optional.empty();
         Optional<LocalizedMessage> fallback = Optional.empty();
@@ -65,10 +62,12 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge, Inte
         var stored = new HashSet<String>();
         var unprotected = new TreeMap<String, Optional<LocalizedMessage>>();
         var apart = new TreeMap<String, LocalizedMessage>();
-        var current = new CurrentRuns(new VolumeStore(repository).runs());
+        VolumeRuns store = new VolumeStore(repository).runs();
+        var current = new CurrentRuns(entry -> Optional.of(store.read(entry)));
+        // A later run of some volumes resolves the gaps that it has stored, and adds its own.
         try {
             for (Map.Entry<VolumeRuns.Entry, VolumeRun> each :
-                    current.read(entries, first).entrySet()) {
+                    current.read(entries).entrySet()) {
                 VolumeRuns.Entry entry = each.getKey();
                 VolumeRun run = each.getValue();
                 run.stored()

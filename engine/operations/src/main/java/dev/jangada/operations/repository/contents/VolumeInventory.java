@@ -1,6 +1,5 @@
 package dev.jangada.operations.repository.contents;
 
-import dev.jangada.backup.format.AgeLimit;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.verify.LossKind;
@@ -12,15 +11,14 @@ import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.format.Id;
 import dev.jangada.restore.data.DataMarks;
-import dev.jangada.settings.Settings;
 import dev.jangada.volumes.database.DatabaseWarning;
+import dev.jangada.volumes.maintenance.CurrentRuns;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -32,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -137,10 +135,13 @@ public record VolumeInventory(
      *
      * @param listing the backups of the cluster
      * @param live opens the cluster; if it fails, the backups are still listed
-     * @param isOld whether a backup from some time is {@link State#OLD}
+     * @param isOld whether the backup of a volume from some time is {@link State#OLD}
      */
     public static VolumeInventory read(
-            BackupListing listing, String cluster, Supplier<ObjectSource> live, Predicate<Instant> isOld) {
+            BackupListing listing,
+            String cluster,
+            Supplier<ObjectSource> live,
+            BiPredicate<VolumeName, Instant> isOld) {
         VolumeCatalog stored = listing.catalog().volumes(Optional.of(cluster));
         var damaged = new ArrayList<>(stored.damaged());
         List<VolumeRun> runs = recentRuns(listing, cluster, damaged);
@@ -189,32 +190,21 @@ public record VolumeInventory(
         return new VolumeInventory(volumes, failure, damaged, clusterUnknown);
     }
 
-    /** How old the newest backup of a volume may be: its interval, its time limit, and the delay that the schedule allows. */
-    public static AgeLimit maxAge(Settings settings, AgeLimit ofBackups) {
-        return ofBackups
-                .after(settings.volumes().every().every().orElse(Duration.ZERO))
-                .plus(settings.volumes().timeout());
-    }
-
-    /** The newest run that tried all volumes and those after it, oldest first. */
+    /** Oldest first. */
     private static List<VolumeRun> recentRuns(BackupListing listing, String cluster, List<Problem> damaged) {
         VolumeRuns store = new VolumeStore(listing.catalog().repository()).runs();
-        var runs = new ArrayList<VolumeRun>();
-        for (VolumeRuns.Entry entry :
-                listing.catalog().runs(Optional.of(cluster)).reversed()) {
-            if (listing.time().isMisdated(entry.id(), entry.time())) {
-                continue;
-            }
+        var current = new CurrentRuns(entry -> {
             try {
-                runs.add(store.read(entry));
+                return Optional.of(store.read(entry));
             } catch (Problem unreadable) {
                 damaged.add(unreadable);
+                return Optional.empty();
             }
-            if (entry.isFull()) {
-                break;
-            }
-        }
-        return runs.reversed();
+        });
+        return List.copyOf(current.read(listing.catalog().runs(Optional.of(cluster)).stream()
+                        .filter(entry -> !listing.time().isMisdated(entry.id(), entry.time()))
+                        .toList())
+                .values());
     }
 
     private static Set<VolumeName> claims(ObjectSource source) {
@@ -261,7 +251,11 @@ public record VolumeInventory(
     }
 
     private static Volume volume(
-            VolumeName name, Optional<Attempt> attempt, List<Copy> copies, boolean isGone, Predicate<Instant> isOld) {
+            VolumeName name,
+            Optional<Attempt> attempt,
+            List<Copy> copies,
+            boolean isGone,
+            BiPredicate<VolumeName, Instant> isOld) {
         Optional<VolumeBackup> newest = copies.stream().findFirst().map(Copy::data);
         if (attempt.isPresent() && attempt.get().state() != State.BACKED_UP) {
             return new Volume(name, attempt.get().state(), attempt.get().reason(), copies, Optional.empty());
@@ -278,7 +272,8 @@ public record VolumeInventory(
         } else if (isGone && newest.get().hasFiles()) {
             state = State.DELETED;
         } else {
-            state = isOld.test(newest.get().time()) && !newest.get().summary().isBuiltInDump()
+            state = isOld.test(name, newest.get().time())
+                            && !newest.get().summary().isBuiltInDump()
                     ? State.OLD
                     : State.BACKED_UP;
         }

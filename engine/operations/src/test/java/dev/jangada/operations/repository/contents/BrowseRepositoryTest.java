@@ -159,7 +159,7 @@ class BrowseRepositoryTest {
                 () -> {
                     throw new Problem(ExitCode.FAILED, BrowseMessage.FLAW_GAPS);
                 },
-                MONDAY::isAfter);
+                (_, time) -> MONDAY.isAfter(time));
 
         assertThat(inventory.clusterUnknown()).isPresent();
         assertThat(inventory.volumes())
@@ -178,7 +178,7 @@ class BrowseRepositoryTest {
         {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"%s","namespace":"shop"}}""".formatted(name));
         }
         var states = new LinkedHashMap<String, State>();
-        VolumeInventory.read(listing(), CLUSTER, () -> live, oldest::isAfter)
+        VolumeInventory.read(listing(), CLUSTER, () -> live, (_, time) -> oldest.isAfter(time))
                 .volumes()
                 .forEach(volume -> states.put(volume.name().name(), volume.state()));
         return states;
