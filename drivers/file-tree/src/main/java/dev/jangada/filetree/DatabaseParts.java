@@ -3,6 +3,7 @@ package dev.jangada.filetree;
 import dev.jangada.filetree.entry.Entries;
 import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.TreePath;
+import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +25,9 @@ import java.util.regex.Pattern;
 public final class DatabaseParts {
 
     private static final Pattern SQLITE_JOURNAL = Pattern.compile("(.+)-(wal|journal|shm)", Pattern.DOTALL);
+
+    private static final int SQLITE_MIN_PAGE_BYTES = 512;
+    private static final int MAX_KNOWN_SIGNS = 10_000;
 
     private static final List<Layout> LAYOUTS = List.of(
             new Layout(
@@ -119,18 +125,13 @@ public final class DatabaseParts {
 
     /** Whether a path, which a backup need not have, is a journal of one of its databases. A newer one would corrupt that database. */
     public static boolean isJournal(StoredTree tree, TreePath path) {
-        return roles(path).stream()
-                .filter(Role::isJournal)
-                .anyMatch(role -> role.kind == DatabaseKind.SQLITE
-                        ? isSqlite(tree, stored(role.sign))
-                        : tree.find(stored(role.sign)).isPresent());
+        return roles(path).stream().filter(Role::isJournal).anyMatch(role -> hasSign(tree, role));
     }
 
     /** The database of which a path of a backup is only a part. SQLite does not count, because its journals are restored with it. */
     public static Optional<DatabaseKind> serverOf(StoredTree tree, TreePath path) {
         return roles(path).stream()
-                .filter(role -> role.kind != DatabaseKind.SQLITE
-                        && tree.find(stored(role.sign)).isPresent())
+                .filter(role -> role.kind != DatabaseKind.SQLITE && hasSign(tree, role))
                 .map(Role::kind)
                 .findFirst();
     }
@@ -148,8 +149,30 @@ public final class DatabaseParts {
         }
     }
 
-    private static String stored(TreePath path) {
-        return path.parent().isRoot() ? path.nodeName() : stored(path.parent()) + "/" + path.nodeName();
+    /** Returns what tells to which database of some backups, which share a repository, one of their entries belongs. For one thread. */
+    public static BiFunction<TreePath, Node, Optional<DatabaseKind>> recognizer(List<StoredTree> trees) {
+        var known = new HashMap<Role, Boolean>();
+        Predicate<Role> isPresent = role -> trees.reversed().stream().anyMatch(tree -> hasSign(tree, role));
+        return (path, node) -> {
+            if (known.size() > MAX_KNOWN_SIGNS) {
+                known.clear();
+            }
+            return DatabaseKind.ofName(path.nodeName(), node.type() == NodeType.DIRECTORY)
+                    .or(() -> roles(path).stream()
+                            .filter(role -> known.computeIfAbsent(role, isPresent::test))
+                            .map(Role::kind)
+                            .findFirst())
+                    .or(() -> Optional.of(DatabaseKind.SQLITE)
+                            .filter(_ -> node.size() > 0
+                                    && node.size() % SQLITE_MIN_PAGE_BYTES == 0
+                                    && isSqlite(new StoredTree(trees.getLast().repository(), node), "")));
+        };
+    }
+
+    private static boolean hasSign(StoredTree tree, Role role) {
+        return role.kind == DatabaseKind.SQLITE
+                ? isSqlite(tree, role.sign.text())
+                : tree.find(role.sign.text()).isPresent();
     }
 
     private static List<Role> roles(TreePath path) {

@@ -39,7 +39,7 @@ public final class ExcludedPaths {
     private final List<Glob> globs;
 
     /** A pattern as its names, each split at the asterisks, with one char for each byte. */
-    private record Glob(boolean isAtAnyDepth, List<List<String>> names) {
+    record Glob(boolean isAtAnyDepth, List<List<String>> names) {
         static Glob of(String pattern) {
             var bytes = new String(pattern.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
             return new Glob(

@@ -92,7 +92,7 @@ public record StoredTree(Repository repository, Node root) {
     }
 
     /** A crafted link could have a subtree too. */
-    private static Optional<Id> subtree(Node node) {
+    static Optional<Id> subtree(Node node) {
         return node.type() == NodeType.DIRECTORY ? node.subtree() : Optional.empty();
     }
 }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the nested repository of an open repository open, and gives access to its key and its record of snapshots. Thread-safe. */
@@ -70,6 +71,11 @@ public final class NestedRepository {
         }
         checkedAt = outer.clock().instant();
         return open;
+    }
+
+    /** How many bytes volume data can still take; empty if the storage does not tell, as a bucket. */
+    public OptionalLong freeBytes() {
+        return nesting.own().outer().spaceForNested();
     }
 
     /** As {@link Repository#createNested}, but a new one gets a key of its own if that of another repository has one. */

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Saves sorted entries as trees. Of the directories, only those above the current entry are in memory. */
-final class TreeBuilder {
+public final class TreeBuilder {
 
     /** Room for the next node and the end of the tree. */
     private static final long RESERVE_BYTES = 128 << 20;
@@ -31,12 +31,12 @@ final class TreeBuilder {
 
     private record Directory(Entry entry, TreeEncoder nodes) {}
 
-    TreeBuilder(SnapshotWriter writer) {
+    public TreeBuilder(SnapshotWriter writer) {
         this.writer = writer;
     }
 
     /** Adds an entry if it is stored. A missing directory is kept too, for the entries in it. */
-    void add(Entry entry) {
+    public void add(Entry entry) {
         if (entry.state() != Entry.State.STORED && !(entry.state() == Entry.State.MISSING && entry.isDirectory())) {
             return;
         }
@@ -68,7 +68,7 @@ final class TreeBuilder {
     }
 
     /** Returns the root, which was the first entry. */
-    Node finish(String name) {
+    public Node finish(String name) {
         while (open.size() > 1) {
             closeDirectory();
         }

@@ -4,6 +4,7 @@ import dev.jangada.repository.format.ExtendedAttribute;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +94,18 @@ public record Entry(TreePath path, Node node, State state, long allocatedBytes, 
                 && node.size() == other.node.size()
                 && node.attributes().changed().equals(other.node.attributes().changed())
                 && node.attributes().modified().equals(other.node.attributes().modified());
+    }
+
+    /** Whether an entry of a listing has the content of this one, as far as type, size and modification time show. */
+    @SuppressWarnings("JavaInstantGetSecondsGetNano") // Only the fraction shows rounding.
+    public boolean looksLike(Entry listed) {
+        Instant time = listed.node.attributes().modified();
+        Duration apart = Duration.between(node.attributes().modified(), time).abs();
+        // File systems round times to between 100 ns and two seconds.
+        boolean hasSameTime = apart.isZero() || (time.getNano() % 100 == 0 && apart.toSeconds() < 2);
+        return node.type() == listed.node.type()
+                && node.linkTarget().equals(listed.node.linkTarget())
+                && (!isFile() || (node.size() == listed.node.size() && hasSameTime));
     }
 
     /** Returns what its hard links have in common; empty if it has none. */

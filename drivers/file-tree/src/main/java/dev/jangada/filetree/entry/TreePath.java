@@ -1,5 +1,6 @@
 package dev.jangada.filetree.entry;
 
+import dev.jangada.filetree.StoredTree;
 import dev.jangada.hosts.CommandResult;
 import dev.jangada.repository.format.NodeName;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,25 @@ public record TreePath(String key) implements Comparable<TreePath> {
                 ? ROOT
                 : new TreePath(
                         trimmed.substring(trimmed.startsWith("./") ? 2 : 0).replace('/', '\0'));
+    }
+
+    /** Converts a path as a user writes it. */
+    public static TreePath parse(String path) {
+        TreePath found = ROOT;
+        for (String name : StoredTree.names(path)) {
+            found = found.child(name);
+        }
+        return found;
+    }
+
+    /** Returns the path as {@link #parse} takes it, with any control characters; {@code .} for the root. */
+    public String text() {
+        return isRoot() ? "." : NodeName.of(bytes()).substring(2);
+    }
+
+    /** Whether this path is another one, or somewhere inside it. */
+    public boolean isAtOrBelow(TreePath top) {
+        return equals(top) || isBelow(top);
     }
 
     /** Returns the path of an entry of this directory, by the name of its node. */

@@ -21,9 +21,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The output of {@code find} for a directory, kept on disk. */
@@ -69,6 +71,26 @@ public final class Listing implements AutoCloseable {
                 listing.addUnreadableDirectories();
             }
         });
+    }
+
+    /** Lists some paths with everything below them, and the directories above them. */
+    static Listing ofPaths(
+            RemoteScript script, Path scratch, ExcludedPaths excluded, List<TreePath> mounts, List<TreePath> paths) {
+        var above = new TreeSet<>(Set.of(TreePath.ROOT));
+        for (TreePath path : paths) {
+            Stream.iterate(path.parent(), TreePath::parent)
+                    .takeWhile(parent -> !parent.isRoot())
+                    .forEach(above::add);
+        }
+        try (var pairs = new Spool(scratch)) {
+            for (TreePath path : Stream.concat(above.stream(), paths.stream()).toList()) {
+                byte[] depth = (paths.contains(path) ? "\0" : "-maxdepth 0\0").getBytes(StandardCharsets.US_ASCII);
+                pairs.write(depth, 0, depth.length);
+                pairs.writeName(path);
+            }
+            return new Listing(script, scratch, excluded, mounts)
+                    .filled(listing -> listing.addPart(script, "list-paths", pairs::open));
+        }
     }
 
     /** Reads the listing that was taken during a pause. */

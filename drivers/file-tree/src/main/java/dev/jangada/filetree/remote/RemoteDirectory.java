@@ -13,6 +13,7 @@ import dev.jangada.hosts.CommandResult;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,6 +38,8 @@ public final class RemoteDirectory {
                     + "(?<block>\\d+)\0(?<total>\\d+)\0(?<free>-?\\d+)\0(?<available>-?\\d+)\0(?<seconds>\\d{1,12})\\.(?<nanos>\\d{9})\n");
     private static final Pattern PLAIN_MODE = Pattern.compile("-[-rwxsStT]{9}\\.?");
 
+    private static final Pattern TAKEN = Pattern.compile(
+            "mv: not replacing .*|.*: (File exists|Directory not empty|No such file or directory|Not a directory|Too many levels of symbolic links)");
     private static final Pattern MOUNT_ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
     /** File systems that can compress, so that nobody knows in advance what fits. */
@@ -218,6 +222,23 @@ public final class RemoteDirectory {
         return Listing.take(script, scratch, excluded, mountsBelow(), maySquashRoot());
     }
 
+    /** Lists at least some paths, everything below them, and the directories above them. The paths need not exist. */
+    public Listing list(List<TreePath> paths) {
+        return paths.contains(TreePath.ROOT) || maySquashRoot()
+                ? list()
+                : Listing.ofPaths(script, scratch, excluded, mountsBelow(), paths);
+    }
+
+    /** Reads up to so many bytes from the beginning of a file. */
+    public byte[] readStart(TreePath file, int bytes) {
+        byte[] range = ("0 " + bytes + "\n").getBytes(StandardCharsets.US_ASCII);
+        CommandResult result = script.run(() -> new ByteArrayInputStream(range), "ranges", escaped(file));
+        if (result.exit() != 0) {
+            throw script.readFailure(result);
+        }
+        return result.output();
+    }
+
     /** Whether its change times can be compared with the clock of the host. */
     public boolean isLocal() {
         return inspection.isLocal;
@@ -383,6 +404,41 @@ public final class RemoteDirectory {
                 throw script.writeFailure(result);
             }
         }
+    }
+
+    /**
+     * Gives entries of a staging directory the same paths in this one, each in one step that replaces nothing.
+     *
+     * @param placed is told for each name whether that has worked. If not, the name is taken, or its directory is gone
+     */
+    public void place(TreePath staging, Spool names, Consumer<Boolean> placed) {
+        try (RemoteCommand command = script.start(names::open, "place", staging.text())) {
+            new BufferedReader(new InputStreamReader(command.output(), StandardCharsets.ISO_8859_1))
+                    .lines()
+                    .forEach(line -> placed.accept(line.equals("placed")));
+            CommandResult result = command.finish();
+            Optional<String> error = result.errors()
+                    .lines()
+                    .filter(line ->
+                            line.matches("(ln|mv): .*") && !TAKEN.matcher(line).matches())
+                    .findFirst();
+            if (result.exit() != 0 || error.isPresent()) {
+                throw script.problem(
+                        ExitCode.FAILED,
+                        TreeMessage.CANNOT_PLACE,
+                        CommandResult.printable(error.orElse(result.lastError())));
+            }
+        }
+    }
+
+    /** Tries to delete the entries in the root whose names have a prefix. */
+    public void sweep(String prefix) {
+        var _ = script.run(Command.Input.NONE, "sweep", prefix);
+    }
+
+    /** Tries to delete those of the named directories that are empty, and of the other entries those that have not changed after a time. */
+    public void deleteUnchanged(Spool names, Instant lastChange) {
+        var _ = script.run(names::open, "delete-unchanged", seconds(lastChange.plusNanos(1)));
     }
 
     /** Sets the mode of the named directories where this user may. A refusal shows in what follows. */

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  */
 public record User(int uid, int gid, List<Integer> groups) {
 
-    static final User ROOT = new User(0, 0, List.of());
+    public static final User ROOT = new User(0, 0, List.of());
 
     /** NFS sends 16 groups, and the primary one is among them. */
     private static final int MAX_GROUPS = 15;

@@ -36,7 +36,7 @@ final class DirectoryRestore implements AutoCloseable {
     /** Some file systems round times to two seconds. */
     private static final Duration TIME_TOLERANCE = Duration.ofSeconds(2);
 
-    private static final TreePath LOST_AND_FOUND = TreePath.ROOT.child("lost+found");
+    static final TreePath LOST_AND_FOUND = TreePath.ROOT.child("lost+found");
     static final long MEGABYTE = 1_000_000;
 
     private final Selection selection;
@@ -402,7 +402,7 @@ final class DirectoryRestore implements AutoCloseable {
         }
     }
 
-    private static boolean hasSameMetadata(Node node, Node found) {
+    static boolean hasSameMetadata(Node node, Node found) {
         return (node.attributes().permissions() == found.attributes().permissions() || node.type() == NodeType.SYMLINK)
                 && hasSameTime(node, found);
     }
@@ -414,7 +414,7 @@ final class DirectoryRestore implements AutoCloseable {
                 <= 0;
     }
 
-    private static boolean keptAttributes(Node node, RemoteDirectory.Extraction extraction) {
+    static boolean keptAttributes(Node node, RemoteDirectory.Extraction extraction) {
         return node.extendedAttributes().stream()
                 .filter(attribute -> !NfsAcl.repeatsMode(attribute))
                 .noneMatch(attribute ->

@@ -19,18 +19,14 @@ final class Selection {
     Selection(StoredTree tree, List<String> paths) {
         this.tree = tree;
         for (String path : paths.isEmpty() ? List.of("") : paths) {
-            TreePath found = TreePath.ROOT;
-            for (String name : StoredTree.names(path)) {
-                found = found.child(name);
-            }
-            chosen.add(found);
+            chosen.add(TreePath.parse(path));
         }
     }
 
     /** Whether a path is chosen or below a chosen one. */
     boolean contains(TreePath path) {
         for (TreePath top : chosen) {
-            if (path.equals(top) || path.isBelow(top)) {
+            if (path.isAtOrBelow(top)) {
                 return true;
             }
         }
@@ -47,7 +43,7 @@ final class Selection {
         };
     }
 
-    private static Entry restorable(Entry entry) {
+    static Entry restorable(Entry entry) {
         Node node = entry.node();
         TreePath path = entry.path().isRoot() && !entry.isDirectory() ? TreePath.ROOT.child(node.name()) : entry.path();
         // The container runtime sets the SELinux label that fits the new Pod.

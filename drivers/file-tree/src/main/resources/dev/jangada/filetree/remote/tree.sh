@@ -193,6 +193,17 @@ case $action in
       printf 'end %s\0\0' $((status == 123 ? 1 : status))
     } | in_large_blocks
     ;;
+  list-paths)
+    # The input has a limit of the depth, which can be empty, before each name.
+    attach_for_reading
+    confine
+    export fields="$1" excluded="$2" name='%p\0%l\0'
+    {
+      inside xargs -0 -n 2 sh -c 'depth=$0; '"$walk"
+      status=$?
+      printf 'end %s\0\0' $((status == 123 ? 1 : status))
+    } | in_large_blocks
+    ;;
   first)
     attach_for_reading
     inside find . -xdev -regextype posix-extended \( -regex "$1" -o -type d -path ./lost+found \) -prune -o \
@@ -323,6 +334,23 @@ case $action in
         if (status == "0" && last !~ /^tar: / || status == "2" && last == "" && (refused || acls attributes != "")) print acls attributes "end"
         else { print last > "/dev/stderr"; exit 1 }
       }'
+    ;;
+  place)
+    # A hard link never replaces anything. On storage where mv checks before it renames, a directory can only replace an empty one.
+    attach_for_writing
+    inside xargs -0 -r sh -c 'for name; do
+      staged=$0/$name
+      if [ -d "$staged" ] && [ ! -h "$staged" ]; then mv -n -T -- "$staged" "$name" && [ ! -d "$staged" ]; else ln -P -T -- "$staged" "$name"; fi &&
+        echo placed || echo refused
+    done' "$1"
+    ;;
+  sweep)
+    attach_for_writing
+    inside find . -maxdepth 1 -name "$1*" -exec rm -r -f -v --one-file-system -- {} +
+    ;;
+  delete-unchanged)
+    attach_for_writing
+    inside xargs -0 -r sh -c 'exec find "$@" -maxdepth 0 \( -type d -empty -o ! -type d ! -newerct "$0" \) -delete -print' "$1"
     ;;
   patch)
     attach ""

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,12 @@ public final class TreeReader {
 
     /** Returns the next node; empty at the end. */
     public Optional<Node> next() throws MalformedException {
-        return next(null);
+        return next(_ -> true, false);
+    }
+
+    /** Returns the next directory or node with a wanted name, and passes over the others without parsing them; empty at the end. */
+    public Optional<Node> nextDirectoryOr(Predicate<String> isWanted) throws MalformedException {
+        return next(isWanted, true);
     }
 
     /**
@@ -69,16 +75,16 @@ public final class TreeReader {
      * @param name as {@link Node} has it
      */
     public Optional<Node> find(String name) throws MalformedException {
-        return next(name);
+        return next(name::equals, false);
     }
 
-    private Optional<Node> next(@Nullable String wanted) throws MalformedException {
+    private Optional<Node> next(Predicate<String> isWanted, boolean withDirectories) throws MalformedException {
         try {
             while (!ended) {
                 if (!inNodes) {
                     enter();
                 } else if (parser.nextToken() == JsonToken.START_OBJECT) {
-                    Node node = node(wanted);
+                    Node node = node(isWanted, withDirectories);
                     if (node != null) {
                         return Optional.of(node);
                     }
@@ -111,8 +117,10 @@ public final class TreeReader {
         }
     }
 
-    /** Returns null for a node with another name than the wanted one. */
-    private @Nullable Node node(@Nullable String wanted) throws IOException, MalformedException {
+    /** Returns null for a node that is not wanted. */
+    private @Nullable Node node(Predicate<String> isWanted, boolean withDirectories)
+            throws IOException, MalformedException {
+        boolean isNamed = true;
         String name = "";
         String type = "";
         String user = "";
@@ -140,12 +148,19 @@ public final class TreeReader {
             switch (field) {
                 case "name" -> {
                     name = NodeName.unquote(parser.getText());
-                    if (wanted != null && !wanted.equals(name)) {
+                    isNamed = isWanted.test(name);
+                    if (!isNamed && !withDirectories) {
                         passOver();
                         return null;
                     }
                 }
-                case "type" -> type = parser.getText();
+                case "type" -> {
+                    type = parser.getText();
+                    if (!isNamed && NodeType.of(type) != NodeType.DIRECTORY) {
+                        passOver();
+                        return null;
+                    }
+                }
                 case "mode" -> mode = parser.getLongValue();
                 case "mtime" -> modified = time();
                 case "atime" -> accessed = time();

@@ -303,6 +303,18 @@ public final class BlobReader {
         }
     }
 
+    /** As {@link #forEachNode}, for the subdirectories and the nodes with some names. */
+    public void forEachDirectoryOr(Id id, Predicate<String> isWanted, Consumer<Node> consumer) {
+        var _ = reading(id, reader -> {
+            for (Optional<Node> node = reader.nextDirectoryOr(isWanted);
+                    node.isPresent();
+                    node = reader.nextDirectoryOr(isWanted)) {
+                consumer.accept(node.get());
+            }
+            return reader;
+        });
+    }
+
     /** Opens a directory. Each call of the result returns the next node in stored order, and empty at the end. */
     public Supplier<Optional<Node>> nodes(Id id) {
         TreeReader reader = reading(id, opened -> opened);

@@ -11,7 +11,7 @@ import java.util.List;
  * both sides. Removed lines begin with {@code -}, added lines with {@code +}, and unchanged lines with a space. A line that is only
  * {@code …} marks omitted changes.
  */
-final class LineDiff {
+public final class LineDiff {
 
     private static final String ELLIPSIS = "…";
     private static final int CONTEXT_LINES = 2;
@@ -38,7 +38,7 @@ final class LineDiff {
     }
 
     /** The changed lines of two texts, each shortened to {@code width} characters. */
-    static List<String> of(String before, String after, int width) {
+    public static List<String> of(String before, String after, int width) {
         return new LineDiff(before, after, width).lines();
     }
 
