@@ -72,7 +72,7 @@ public record DataResult(
                             } else if (data.replacement().isPresent()) {
                                 waiting.addAndGet(
                                         progress.isDone(number) || data.use() == PlannedData.Use.RESERVE ? 0 : 1);
-                            } else if (data.use() != PlannedData.Use.OVERWRITE
+                            } else if (!data.isDataOnly()
                                     ? report.failures().stream()
                                             .noneMatch(failure -> failure.object()
                                                             .equals(entry.target())
@@ -85,7 +85,7 @@ public record DataResult(
         return new DataResult(
                 written.size(),
                 written.stream()
-                        .filter(data -> data.paths().isEmpty())
+                        .filter(data -> data.paths().isEmpty() && !data.needsNoStop())
                         .flatMap(data -> data.files().stream())
                         .mapToLong(StoredData::bytes)
                         .sum(),

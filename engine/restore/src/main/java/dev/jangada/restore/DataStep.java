@@ -6,7 +6,7 @@ public enum DataStep implements Coded {
     PROVISIONED("provisioned"),
     /** A hostPath volume without a node affinity is about to be written. The value is the name of the node. */
     NODE("node"),
-    /** The data that will be overwritten is saved. The value is its {@link StoredData}. */
+    /** The data that will be overwritten is saved, or the list of what is put back. The value is its {@link StoredData}. */
     SAVED("saved"),
     /** Files are about to be written. The value is the name of the PersistentVolume. */
     WRITING("writing"),

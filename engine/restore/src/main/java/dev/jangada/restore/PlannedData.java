@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param savesCurrent whether the data that is overwritten is saved first, for an undo
  * @param isForRealPvc whether the new volume is provisioned for the PVC itself, because its StorageClass refers to it
  * @param replacement present if only the volume of the PVC is restored, and may be another one afterwards
+ * @param additions the details of a {@link Use#PUT_BACK}
  */
 public record PlannedData(
         Use use,
@@ -21,10 +22,55 @@ public record PlannedData(
         List<String> paths,
         boolean savesCurrent,
         boolean isForRealPvc,
-        Optional<Replacement> replacement) {
+        Optional<Replacement> replacement,
+        Additions additions) {
 
     public PlannedData {
         paths = List.copyOf(paths);
+    }
+
+    /** Data that is not put back. */
+    public PlannedData(
+            Use use,
+            Optional<StoredData> files,
+            List<String> paths,
+            boolean savesCurrent,
+            boolean isForRealPvc,
+            Optional<Replacement> replacement) {
+        this(use, files, paths, savesCurrent, isForRealPvc, replacement, Additions.NONE);
+    }
+
+    /**
+     * What a put-back adds, besides the missing paths of its backup.
+     *
+     * @param earlier older backups, oldest first, for the files that the later ones lack
+     * @param suffix is appended to each path; can be empty
+     * @param skipsExisting whether a file that exists in another version counts as done
+     */
+    public record Additions(List<StoredData> earlier, String suffix, boolean skipsExisting) {
+
+        public static final Additions NONE = new Additions(List.of(), "", false);
+    }
+
+    /** Files that are added to a volume in use. */
+    public static PlannedData putBack(StoredData files, List<String> paths, boolean savesCurrent, Additions additions) {
+        return new PlannedData(
+                Use.PUT_BACK, Optional.of(files), paths, savesCurrent, false, Optional.empty(), additions);
+    }
+
+    /** The same paths in the volume, with what a put-back has saved of them. */
+    public PlannedData ofSaved(Use other, StoredData saved) {
+        return new PlannedData(other, Optional.of(saved), targetPaths(), true);
+    }
+
+    /** The paths as the volume gets them. */
+    public List<String> targetPaths() {
+        return paths.stream().map(path -> path + additions.suffix).toList();
+    }
+
+    /** Whether the volume is changed while its Pods run. */
+    public boolean needsNoStop() {
+        return use == Use.PUT_BACK || use == Use.TAKE_BACK;
     }
 
     /** Data for which no StorageClass needs the real PVC. */
@@ -62,6 +108,10 @@ public record PlannedData(
         IF_EMPTY("if-empty"),
         /** Into the volume of an existing PVC, while its workloads are stopped. Without files, the workloads are only started. */
         OVERWRITE("overwrite"),
+        /** Into the volume of an existing PVC while its Pods run, and only where nothing exists. */
+        PUT_BACK("put-back"),
+        /** It undoes a {@link #PUT_BACK}, whose saved files it has, by deleting those that are unchanged. */
+        TAKE_BACK("take-back"),
         /** Into a new volume if that of the PVC cannot be mounted, into that one if it is empty, and otherwise nowhere. */
         IF_LOST("if-lost"),
         /** Into a new volume, which replaces that of the PVC. */
@@ -105,7 +155,7 @@ public record PlannedData(
 
     /** Whether the entry restores no object, but only the volume of its PVC. */
     public boolean isDataOnly() {
-        return use == Use.OVERWRITE || replacement.isPresent();
+        return use == Use.OVERWRITE || needsNoStop() || replacement.isPresent();
     }
 
     /** Whether the entry needs a {@link VolumeAccess} instead of an ordinary write. */
@@ -121,6 +171,10 @@ public record PlannedData(
         replacement.ifPresent(
                 found -> json.put("storageClass", found.storageClass).set("pvc", found.pvc));
         replacement.filter(found -> !found.node.isEmpty()).ifPresent(found -> json.put("node", found.node));
+        if (!additions.equals(Additions.NONE)) {
+            json.put("suffix", additions.suffix).put("skipsExisting", additions.skipsExisting);
+            additions.earlier.stream().map(StoredData::toJson).forEach(json.putArray("earlier")::add);
+        }
         if (isForRealPvc) {
             json.put("forRealPvc", true);
         }
@@ -138,6 +192,10 @@ public record PlannedData(
                         .map(pvc -> new Replacement(
                                 pvc,
                                 json.path("storageClass").asText(),
-                                json.path("node").asText())));
+                                json.path("node").asText())),
+                new Additions(
+                        json.path("earlier").valueStream().map(StoredData::of).toList(),
+                        json.path("suffix").asText(),
+                        json.path("skipsExisting").asBoolean()));
     }
 }

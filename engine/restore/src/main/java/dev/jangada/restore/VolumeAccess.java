@@ -86,5 +86,14 @@ public interface VolumeAccess {
          * @param paths the only paths that are changed; empty for the whole volume
          */
         void write(StoredData files, List<String> paths, Progress progress);
+
+        /** Stores which files a {@link #putBack} adds, for {@link PlannedData#ofSaved}. */
+        StoredData saveMissing(PlannedData data);
+
+        /** Adds the files that the volume lacks, while it is in use. Can be repeated. */
+        void putBack(PlannedData data, Progress progress);
+
+        /** Deletes the saved files of a {@link #putBack} that are unchanged, while the volume is in use. Can be repeated. */
+        void takeBack(PlannedData data);
     }
 }

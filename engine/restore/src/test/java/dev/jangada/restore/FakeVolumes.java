@@ -134,6 +134,28 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
                 whileWriting.run();
                 contents.put(place, files.id());
             }
+
+            @Override
+            public StoredData saveMissing(PlannedData data) {
+                return stored("+"
+                        + (contents.getOrDefault(place, "").contains("+")
+                                ? ""
+                                : data.files().orElseThrow().id()));
+            }
+
+            @Override
+            public void putBack(PlannedData data, Progress progress) {
+                contents.merge(
+                        place,
+                        data.files().orElseThrow().id(),
+                        (now, added) -> now.endsWith(added) ? now : now + added);
+                whileWriting.run();
+            }
+
+            @Override
+            public void takeBack(PlannedData data) {
+                contents.merge(place, data.files().orElseThrow().id(), (now, added) -> now.replace(added, ""));
+            }
         };
     }
 

@@ -16,6 +16,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.restore.consequence.ConsequenceType;
 import dev.jangada.restore.data.DataMarks;
 import dev.jangada.restore.data.OutdatedWrites;
+import dev.jangada.restore.plan.OverwritePlanner;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores into existing PVCs, and their undo. */
 @Tag("release")
@@ -165,6 +168,43 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
         awaitRunning("small", 1);
         assertThat(restoring.planUndo(plan, live, cluster.kubeconfig()).header().entries())
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPutBackIsResumedAndUndoneWithOrWithoutAPod(boolean hasPod) {
+        String namespace = "put-back-" + hasPod;
+        if (!hasPod) {
+            post(Made.namespace(namespace));
+        }
+        String volume = hasPod ? application(namespace) : bind(namespace, "data-db-0");
+        Supplier<List<String>> uids = () -> list(namespace, "pods").stream()
+                .map(pod -> pod.at("/metadata/uid").asText())
+                .toList();
+        List<String> before = uids.get();
+        var pvc = new ObjectKey(RestoredKinds.PVC, namespace, "data-db-0");
+        PlannedData data = PlannedData.putBack(
+                FakeVolumes.stored("file"), List.of(), true, new PlannedData.Additions(List.of(), "", true));
+        Plan plan = new OverwritePlanner(live, restoring.restores().key())
+                .plan(
+                        restoring.restores().create(),
+                        "backup:test",
+                        List.of(new OverwritePlanner.Overwrite(pvc, pvc, data)),
+                        List.of(),
+                        files);
+        files.whileWriting = FULL_DISK;
+
+        RestoreReport failed = apply(plan, live);
+        assertThat(reasons(failed)).containsExactly(RestoreMessage.DATA_FAILED);
+        assertThat(DataResult.of(failed).waiting()).isZero();
+        files.whileWriting = () -> {};
+        assertThat(apply(plan, live).failures()).isEmpty();
+        assertThat(files.contents).containsEntry(volume, CURRENT + "+file");
+        assertThat(files.hooks).isEmpty();
+
+        assertThat(undo(plan).failures()).isEmpty();
+        assertThat(files.contents).containsEntry(volume, CURRENT);
+        assertThat(uids.get()).isEqualTo(before);
     }
 
     @Test

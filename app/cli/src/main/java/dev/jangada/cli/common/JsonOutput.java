@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.kube.model.Json;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Locale;
 
 /** The JSON documents of commands with {@code -o json}. */
@@ -25,6 +26,15 @@ public final class JsonOutput {
         json.writeStartObject();
         json.writeNumberField("formatVersion", 1);
         return json;
+    }
+
+    /** Adds a value to a document from {@link #start}, for callers that cannot throw an {@link IOException}. */
+    public static void write(JsonGenerator document, JsonNode value) {
+        try {
+            document.writeTree(value);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A constant as documents and the values of options have it: {@code made-by-system}. */

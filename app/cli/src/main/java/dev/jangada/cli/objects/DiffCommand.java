@@ -99,6 +99,9 @@ public final class DiffCommand implements Callable<Integer> {
                         progress.clearing(report));
             }
             report.end(summary);
+            if (!output.isJson() && SourceComparison.omitsVolumes(both)) {
+                terminal.say(ObjectsMessage.DIFF_VOLUMES_NOT_COMPARED);
+            }
             SelectionOptions.warnOfUnusedNames(jangada, options.selection());
         }
         Stream.concat(summary.before().spanning().stream(), summary.after().spanning().stream())

@@ -109,6 +109,7 @@ final class JsonDiffReport implements DiffCommand.Report {
         json.writePOJOField("summary", counts);
         json.writeStringField("scrub", summary.sanitized().level().name().toLowerCase(Locale.ROOT));
         json.writeBooleanField("complete", summary.complete());
+        json.writeBooleanField("volumesCompared", false);
         json.writePOJOField("before", MomentJson.addTo(side(summary.before()), sources.before()));
         json.writePOJOField("after", MomentJson.addTo(side(summary.after()), sources.after()));
         json.writeEndObject();

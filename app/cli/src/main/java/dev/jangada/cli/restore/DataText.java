@@ -4,6 +4,7 @@ import dev.jangada.cli.terminal.Colour;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.cli.terminal.TimeFormat;
+import dev.jangada.restore.ConsequenceSummary;
 import dev.jangada.restore.DataResult;
 import dev.jangada.restore.PlanEntry;
 import dev.jangada.restore.PlannedData;
@@ -68,6 +69,8 @@ final class DataText {
                                     data.paths().isEmpty()
                                             ? RestoreCommandMessage.RESTORE_DATA_OVERWRITE
                                             : RestoreCommandMessage.RESTORE_DATA_PATHS;
+                                case PUT_BACK -> RestoreCommandMessage.RESTORE_DATA_PUT_BACK;
+                                case TAKE_BACK -> RestoreCommandMessage.RESTORE_DATA_TAKE_BACK;
                                 case KEPT, PREVIOUS_VOLUME -> RestoreCommandMessage.RESTORE_DATA_KEPT;
                             })));
         }
@@ -80,8 +83,9 @@ final class DataText {
             terminal.paragraph(terminal.text(Consistency.unchangedNote()));
         }
         if (entries.stream()
-                .anyMatch(entry ->
-                        entry.writesData() && files(entry).consistency().equals("live"))) {
+                .anyMatch(entry -> entry.writesData()
+                        && !entry.data().orElseThrow().needsNoStop()
+                        && files(entry).consistency().equals("live"))) {
             terminal.paragraph(Colour.YELLOW, terminal.text(RestoreCommandMessage.RESTORE_DATA_LIVE));
         }
     }
@@ -146,6 +150,8 @@ final class DataText {
                     undo);
         } else if (result.volumes() == 0
                 && report.plan().header().overwritesData()
+                && ConsequenceSummary.of(report.plan(), 1).groups().stream()
+                        .noneMatch(group -> group.type().changesFilesInUse())
                 && !report.failures().isEmpty()
                 && report.failures().stream().noneMatch(RestoreReport.Failure::isTakenOver)) {
             terminal.say(RestoreCommandMessage.RESTORE_DATA_UNTOUCHED);

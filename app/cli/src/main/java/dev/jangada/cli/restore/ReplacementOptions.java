@@ -19,8 +19,17 @@ final class ReplacementOptions {
 
     private static final List<String> ONLY_WITH_THESE =
             List.of("--storage-class", "--to-storage-class", "--no-secrets");
-    private static final List<String> NOT_WITH_THESE =
-            List.of("--workload", "--release", "--all", "--path", "--to-dir", "--source-pvc", "--no-undo");
+    private static final List<String> NOT_WITH_THESE = List.of(
+            "--workload",
+            "--release",
+            "--all",
+            "--path",
+            "--to-dir",
+            "--source-pvc",
+            "--no-undo",
+            "--missing",
+            "--deleted-since",
+            "--beside");
 
     @Option(names = "--lost", descriptionKey = "volumes.restore.lost")
     private boolean isLost;

@@ -37,9 +37,11 @@ import picocli.CommandLine.Spec;
 @Command(name = "restore")
 public final class VolumeRestoreCommand implements Callable<Integer> {
     /** The options that mean nothing without a cluster. */
-    private static final List<String> FOR_A_CLUSTER = List.of("--no-undo", "--to", "--source-pvc");
+    private static final List<String> FOR_A_CLUSTER =
+            List.of("--no-undo", "--to", "--source-pvc", "--missing", "--deleted-since", "--beside");
 
-    private static final List<String> FOR_ONE_PVC = List.of("--path", "--to-dir", "--source-pvc");
+    private static final List<String> FOR_ONE_PVC =
+            List.of("--path", "--to-dir", "--source-pvc", "--missing", "--deleted-since", "--beside");
 
     private final Jangada jangada;
 
@@ -76,6 +78,9 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
 
     @Option(names = "--no-undo", descriptionKey = "volumes.restore.no-undo")
     private boolean noUndo;
+
+    @Mixin
+    private PutBackOptions putBack = new PutBackOptions();
 
     @Mixin
     private ReplacementOptions replacement = new ReplacementOptions();
@@ -123,7 +128,11 @@ public final class VolumeRestoreCommand implements Callable<Integer> {
                 Optional.of(target.namespace()),
                 paths,
                 apply.force);
-        return run(cluster, restore.plan(to, target, !noUndo));
+        return run(
+                cluster,
+                putBack.request()
+                        .map(request -> restore.planPutBack(to, target, request, !noUndo, cluster.restores()::create))
+                        .orElseGet(() -> restore.plan(to, target, !noUndo)));
     }
 
     private static VolumeName target(Cluster cluster, SourceName.Live to, String name) {

@@ -7,9 +7,12 @@ import dev.jangada.cli.restore.RebindCommand;
 import dev.jangada.cli.restore.VolumeRestoreCommand;
 import dev.jangada.cli.volumes.backup.VolumesPlanCommand;
 import dev.jangada.cli.volumes.data.VolumesCatCommand;
+import dev.jangada.cli.volumes.data.VolumesDiffCommand;
+import dev.jangada.cli.volumes.data.VolumesFindCommand;
 import dev.jangada.cli.volumes.data.VolumesListCommand;
 import dev.jangada.cli.volumes.data.VolumesLoadCommand;
 import dev.jangada.cli.volumes.data.VolumesLsCommand;
+import dev.jangada.cli.volumes.data.VolumesSpaceCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -26,6 +29,9 @@ public final class VolumesCommand extends CommandGroup {
                 .put("list", () -> new VolumesListCommand(jangada))
                 .put("ls", () -> new VolumesLsCommand(jangada))
                 .put("cat", () -> new VolumesCatCommand(jangada))
+                .put("find", () -> new VolumesFindCommand(jangada))
+                .put("diff", () -> new VolumesDiffCommand(jangada))
+                .put("space", () -> new VolumesSpaceCommand(jangada))
                 .put("restore", () -> new VolumeRestoreCommand(jangada))
                 .put("load", () -> new VolumesLoadCommand(jangada))
                 .put("rebind", () -> new RebindCommand(jangada))

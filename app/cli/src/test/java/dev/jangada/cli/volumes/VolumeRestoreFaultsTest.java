@@ -249,7 +249,9 @@ final class VolumeRestoreFaultsTest {
                 .isEqualTo("newer\nreport\n");
 
         trial.succeeds("restore", "undo", newestRestore(), "--yes");
-        assertThat(files.listingAtStart()).doesNotContain("/a/docs/report").contains("/b/docs/report");
+        assertThat(lab.exec(SHOP, "files-0", "find /a /b"))
+                .doesNotContain("/a/docs/report")
+                .contains("/b/docs/report");
 
         Path local = trial.backups().folder().resolve("extracted");
         trial.succeeds(

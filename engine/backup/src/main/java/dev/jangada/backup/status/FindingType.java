@@ -184,6 +184,7 @@ public enum FindingType {
     VOLUMES_TOO_OLD(degraded(BACKUPS).notifies(Topic.VOLUMES, "age").of(Layer.VOLUMES)),
     INTERVAL_MISSED(degraded(BACKUPS).notifies(Topic.VOLUMES, "interval").of(Layer.VOLUMES)),
     IMAGE_GAPS(degraded(BACKUPS).notifies(Topic.VOLUMES, "images").of(Layer.IMAGES)),
+    REPOSITORY_FILLING(degraded(BACKUPS).notifies(Topic.VOLUMES, "space")),
     VOLUMES_NOT_SET_UP(degraded(BACKUPS).notifies(Topic.VOLUMES, "setup")),
     NO_VOLUME_BACKUP(note(BACKUPS)),
     VOLUMES_STREAMED(note(BACKUPS)),

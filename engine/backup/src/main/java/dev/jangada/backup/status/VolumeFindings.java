@@ -3,6 +3,7 @@ package dev.jangada.backup.status;
 import static dev.jangada.backup.status.StatusEvaluator.seconds;
 
 import dev.jangada.backup.status.StatusRequest.NextCommand;
+import dev.jangada.problem.ByteSize;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,6 +50,13 @@ final class VolumeFindings {
                 .ifPresent(why -> findings.add(
                         StatusFinding.of(FindingType.IMAGE_GAPS, why, next.line("jangada", "images", "list"))
                                 .noteIf(volumes.use() == VolumeStatus.Use.MANUAL)));
+        volumes.filling()
+                .ifPresent(disk -> findings.add(StatusFinding.of(
+                        FindingType.REPOSITORY_FILLING,
+                        disk.freeBytes() / disk.dailyBytes(),
+                        new ByteSize.Argument(disk.freeBytes()),
+                        new ByteSize.Argument(disk.dailyBytes()),
+                        next.line("jangada", "volumes", "space"))));
         volumes.fallback().ifPresent(why -> findings.add(StatusFinding.of(FindingType.VOLUMES_STREAMED, why)));
         if (volumes.hasManualFailures()) {
             findings.add(StatusFinding.of(

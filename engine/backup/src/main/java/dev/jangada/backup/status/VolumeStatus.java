@@ -30,6 +30,7 @@ import java.util.SortedMap;
  * @param use why there are volume backups
  * @param images empty unless the newest run of all volumes has stored container images
  * @param intervals the volumes that have an interval of their own, by name
+ * @param filling present if the disk of the repository will soon be full
  */
 public record VolumeStatus(
         Optional<Duration> maxAge,
@@ -44,7 +45,11 @@ public record VolumeStatus(
         Set<String> stored,
         Use use,
         Optional<Images> images,
-        List<Interval> intervals) {
+        List<Interval> intervals,
+        Optional<Filling> filling) {
+
+    /** The bytes that volume data can still take, and those that it adds on a day. */
+    public record Filling(long freeBytes, long dailyBytes) {}
 
     /** The subject for {@code backup create --accept} that ends the failures of manual volume backups. */
     public static final String FAILURES = "volumes";

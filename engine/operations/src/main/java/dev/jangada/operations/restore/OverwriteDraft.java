@@ -12,6 +12,7 @@ import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.operations.source.SourceWarning;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.restore.PlannedData;
 import dev.jangada.restore.Reason;
@@ -133,6 +134,10 @@ final class OverwriteDraft {
         }
     }
 
+    void note(LocalizedMessage remark) {
+        notes.add(Reason.of(RestoreMessage.BECAUSE, remark));
+    }
+
     void add(VolumeBackup backup, String pvc, PlannedData planned) {
         backups.add(backup);
         overwrites.add(new Overwrite(
@@ -149,14 +154,18 @@ final class OverwriteDraft {
                 .flatMap(failures ->
                         failures.check(from, backups.getFirst().name().namespace()::equals, isForced))
                 .ifPresent(warning -> notes.add(Reason.of(RestoreMessage.BECAUSE, warning.localized())));
-        if (!isForced) {
+        // A put-back replaces nothing that could be better, and writes no database.
+        boolean replaces = !overwrites.getFirst().data().needsNoStop();
+        if (replaces && !isForced) {
             requireNoFlaws();
             requireWholeDatabases();
             requireWholeServers();
         }
         VolumeBackup newest = Collections.max(backups, Comparator.comparing(VolumeBackup::time));
         noteOlderThan(newest);
-        pvcs.workloads().forEach(this::noteOtherReplicas);
+        if (replaces) {
+            pvcs.workloads().forEach(this::noteOtherReplicas);
+        }
         String source = volumes.sourceOf(newest).toString();
         var planner = new OverwritePlanner(live, cluster.restores().key(), /* refusesDangers= */ !isForced);
         return PlannedRestore.ofItself(

@@ -3,6 +3,7 @@ package dev.jangada.operations.restore;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
+import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -54,13 +56,44 @@ public record RestoreVolume(
     }
 
     /**
-     * Plans to overwrite the data of a PVC. Nothing is changed; {@link ApplyRestore} applies the plan.
+     * Plans to overwrite the data of a PVC, or to put back its paths without a stop if they are all missing. Nothing is changed;
+     * {@link ApplyRestore} applies the plan.
      *
      * @param savesCurrent whether the current data is saved for an undo
      * @throws Problem if the source lacks the volume or one of the paths, or the cluster lacks the PVC
      */
     public PlannedRestore plan(SourceName.Live to, VolumeName pvc, boolean savesCurrent) {
         return plan(to, pvc, savesCurrent, cluster.restores()::create, /* withRestOfServer= */ false);
+    }
+
+    /**
+     * Plans to add files to a PVC without stopping a Pod or replacing a file.
+     *
+     * @param allowsUndo whether the list of the added files is saved in the repository
+     * @param ownFolder gives the folder of the restore, once source and target are open
+     * @throws Problem as {@link #plan}, and if a file belongs to a database
+     */
+    public PlannedRestore planPutBack(
+            SourceName.Live to,
+            VolumeName pvc,
+            PutBackRequest request,
+            boolean allowsUndo,
+            Supplier<RestoreFolder> ownFolder) {
+        var _ = SourceVolumes.requireBackup(from);
+        try (var opened = new OpenSources()) {
+            Repository repository = opened.add(cluster.repository().open());
+            SourceVolumes volumes = SourceVolumes.find(cluster.moments(), repository, from);
+            // The plan has the warnings as notes.
+            VolumeBackup backup = backup(volumes, _ -> {}, chosen -> PutBackDraft.earlier(volumes, chosen, request));
+            LiveSource live = opened.add(cluster.sources().openLive(to));
+            var draft = new OverwriteDraft(cluster, from, volumes, live, pvc.namespace(), isForced);
+            draft.add(
+                    backup,
+                    pvc.name(),
+                    new PutBackDraft(cluster, volumes, live, pvc, backup)
+                            .of(request, data(volumes, backup, paths, allowsUndo), draft::note));
+            return opened.handOver(draft.plan(ownFolder).keeping(repository));
+        }
     }
 
     /**
@@ -89,9 +122,13 @@ public record RestoreVolume(
             warnings.forEach(cluster.notices()::warn);
             List<String> selected =
                     DatabasePaths.withJournals(volumes.store().content(backup).files(), paths);
-            var draft = new OverwriteDraft(
-                    cluster, from, volumes, opened.add(cluster.sources().openLive(to)), pvc.namespace(), isForced);
-            draft.add(backup, pvc.name(), data(volumes, backup, selected, savesCurrent));
+            LiveSource live = opened.add(cluster.sources().openLive(to));
+            var draft = new OverwriteDraft(cluster, from, volumes, live, pvc.namespace(), isForced);
+            draft.add(
+                    backup,
+                    pvc.name(),
+                    new PutBackDraft(cluster, volumes, live, pvc, backup)
+                            .insteadOf(data(volumes, backup, selected, savesCurrent), draft::note));
             if (withRestOfServer) {
                 for (VolumeName name : draft.restOfServers()) {
                     VolumeBackup rest = volumes.require(name, _ -> {});
@@ -153,6 +190,12 @@ public record RestoreVolume(
     }
 
     private VolumeBackup backup(SourceVolumes volumes, Consumer<Problem> warn) {
+        return backup(volumes, warn, _ -> List.of());
+    }
+
+    /** @param others gives the backups in which a path may be instead */
+    private VolumeBackup backup(
+            SourceVolumes volumes, Consumer<Problem> warn, Function<VolumeBackup, List<VolumeBackup>> others) {
         VolumeBackup backup = volumes.require(volumes.name(volume, namespace), warn);
         if (!backup.hasFiles()) {
             throw new Problem(
@@ -163,7 +206,11 @@ public record RestoreVolume(
         String list = cluster.hints()
                 .command("jangada", "volumes", "ls", backup.name().toString(), "--from", from.toString());
         for (String path : paths) {
-            var _ = volumes.requirePath(backup, path, list);
+            if (others.apply(backup).stream()
+                    .noneMatch(other ->
+                            volumes.store().content(other).files().find(path).isPresent())) {
+                var _ = volumes.requirePath(backup, path, list);
+            }
         }
         return backup;
     }

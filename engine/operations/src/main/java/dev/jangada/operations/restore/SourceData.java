@@ -231,7 +231,7 @@ final class SourceData implements VolumeBackups {
                                                     .lines()
                                                     .findFirst()
                                                     .orElse(""))))));
-            if (entry.data().orElseThrow().paths().isEmpty()) {
+            if (entry.data().orElseThrow().paths().isEmpty() && !entry.has(PlannedData.Use.PUT_BACK)) {
                 notes.addAll(hooks(
                         options.isPresent() ? entry.source() : entry.target(), entry.has(PlannedData.Use.RESERVE)));
                 if (options.isEmpty()) {

@@ -10,8 +10,10 @@ import dev.jangada.kube.model.compare.DiffOptions;
 import dev.jangada.kube.model.compare.DiffSummary;
 import dev.jangada.kube.model.compare.NormalForm;
 import dev.jangada.kube.model.compare.SourceDiff;
+import dev.jangada.volumes.store.VolumeStore;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Compares two open sources, and chooses what is left out of the comparison by what they are. */
 public final class SourceComparison {
@@ -19,6 +21,15 @@ public final class SourceComparison {
     private static final int KINDS_AT_A_TIME = 4;
 
     private SourceComparison() {}
+
+    /** Whether a source has the files of volumes too, which a comparison of objects does not look at. */
+    public static boolean omitsVolumes(SourcePair sources) {
+        return Stream.of(sources.before(), sources.after())
+                .flatMap(source -> source.as(ClusterStateSource.class).flatMap(ClusterStateSource::origin).stream())
+                .anyMatch(origin -> new VolumeStore(origin.repository())
+                        .runs().list(Optional.of(origin.backup().cluster())).stream()
+                                .anyMatch(run -> run.withoutImages() > 0));
+    }
 
     /**
      * What to compare, and how.

@@ -8,6 +8,7 @@ import dev.jangada.backup.moment.Moment;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.filetree.ExcludedPaths;
+import dev.jangada.filetree.FilePattern;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.kube.model.ObjectSource;
@@ -27,6 +28,7 @@ import dev.jangada.volumes.restore.UnfitCopies;
 import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.FoundFile;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeHolds;
@@ -46,6 +48,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -392,7 +395,8 @@ public record SourceVolumes(
     /** Finds a file or directory that a user names.
      *
      * @param listCommand the command that lists the files of the volume
-     * @throws Problem if there is none; it suggests the path without its beginning, which is often the mount point in a container
+     * @throws Problem if there is none; it suggests the path without its beginning, which is often the mount point in a container, or
+     *     another backup
      */
     public Node requirePath(VolumeBackup volume, String path, String listCommand) {
         StoredTree files = store.content(volume).files();
@@ -407,8 +411,35 @@ public record SourceVolumes(
                                 .findFirst()
                                 .map(meant ->
                                         new Problem(ExitCode.USAGE, SourceMessage.PATH_IS_SHORTER, path, name, meant)))
+                        .or(() -> inOtherBackup(volume.name(), path))
                         .orElseGet(() -> new Problem(
                                 ExitCode.USAGE, SourceMessage.PATH_NOT_IN_VOLUME, path, name, listCommand)));
+    }
+
+    /** The error for a path that another backup has. If none has exactly this one, a path that matches it as a pattern will do. */
+    private Optional<Problem> inOtherBackup(VolumeName name, String path) {
+        var best = new AtomicReference<Optional<FoundFile>>(Optional.empty());
+        FoundFile.search(
+                store,
+                catalog.history(name),
+                new FilePattern("/" + path),
+                file -> {
+                    if (best.get().isEmpty() || file.path().equals(TreePath.parse(path))) {
+                        best.set(Optional.of(file));
+                    }
+                },
+                (_, _) -> {});
+        return best.get().map(file -> {
+            VolumeBackup last = file.versions().getLast().last();
+            return new Problem(
+                    ExitCode.USAGE,
+                    SourceMessage.PATH_IN_OTHER_BACKUP,
+                    path,
+                    name.toString(),
+                    file.path().toString(),
+                    last.time().truncatedTo(ChronoUnit.SECONDS),
+                    sourceOf(last).toString());
+        });
     }
 
     /** The error for a path that the backup has excluded. Such a backup has a warning, which spares the others a read. */

@@ -39,6 +39,7 @@ import dev.jangada.restore.UpdateStrategy;
 import dev.jangada.restore.VolumeAccess;
 import dev.jangada.restore.analysis.ObjectsInUse;
 import dev.jangada.restore.data.DataRun;
+import dev.jangada.restore.data.PutBackRunner;
 import dev.jangada.restore.data.VolumeFiller;
 import dev.jangada.restore.data.VolumeLeases;
 import dev.jangada.restore.data.VolumeRunner;
@@ -388,10 +389,12 @@ public final class Applier {
                 } else if (journal.progress().isDone(number)) {
                     journal.progress()
                             .dataStep(number, DataStep.WRITTEN)
-                            .filter(_ -> !overwrites)
+                            .filter(_ -> !entry.isDataOnly())
                             .ifPresent(volume -> volumes.add(volume.asText(), number));
                 } else if (overwrites) {
                     overwritten.add(numbered);
+                } else if (entry.data().orElseThrow().needsNoStop()) {
+                    new PutBackRunner(data, plan.header(), numbered).run();
                 } else {
                     find(block.kind(), entry.source())
                             .ifPresentOrElse(

@@ -90,6 +90,8 @@ public enum ConsequenceType implements Warning {
     VOLUME_CHECKED_BY_JOB("volume-checked-by-job", Category.NOTICE, Handling.NOTED),
     PVC_FOR_OPERATOR("pvc-for-operator", Category.NOTICE, Handling.PUT_RIGHT),
     VOLUME_RESERVED("volume-reserved", Category.NOTICE, Handling.NOTED),
+    FILES_PUT_BACK("files-put-back", Category.NOTICE, Handling.NOTED),
+    FILES_TAKEN_BACK("files-taken-back", Category.NOTICE, Handling.NOTED),
     RESERVATION_ENDS("reservation-ends", Category.NOTICE, Handling.NOTED),
     VOLUME_EMPTY("volume-empty", Category.NOTICE, Handling.NOTED),
     NEW_NODE_PORTS("new-node-ports", Category.NOTICE, Handling.PUT_RIGHT),
@@ -233,6 +235,11 @@ public enum ConsequenceType implements Warning {
     /** Whether the PVC that the consequence names is deleted. The detail is then the name of its volume, or empty. */
     public boolean deletesPvc() {
         return deletesPvcIndirectly() || this == PVC_DELETED;
+    }
+
+    /** Whether files are added or deleted one by one, so that a failure can leave some of them done. */
+    public boolean changesFilesInUse() {
+        return this == FILES_PUT_BACK || this == FILES_TAKEN_BACK;
     }
 
     /** Whether the files in the PVC that the consequence names are replaced. */

@@ -176,14 +176,19 @@ public final class DataRun {
 
     /** Works on the files of a PVC that a running helper Pod mounts. */
     void withFiles(KubeObject helper, KubeObject pvc, Consumer<VolumeAccess.OpenVolume> work) {
+        open(helper, pvc, work);
+        requireRunning(helper);
+    }
+
+    /** The same for any Pod, which need not outlast the work. */
+    void open(KubeObject pod, KubeObject pvc, Consumer<VolumeAccess.OpenVolume> work) {
         KubeObject volume =
                 objects.volume(DataMarks.volumeName(pvc)).orElseThrow(() -> new DataFailure(RestoreMessage.DRIFTED));
         var _ = DataFailure.ofAccess(() -> {
-            VolumeAccess.OpenVolume files = access.orElseThrow().open(helper, pvc, volume);
+            VolumeAccess.OpenVolume files = access.orElseThrow().open(pod, pvc, volume);
             work.accept(files);
             return files;
         });
-        requireRunning(helper);
     }
 
     /** Without its helper Pod, a volume may have been unmounted, or another restore may have taken it over. */
@@ -241,6 +246,7 @@ public final class DataRun {
         return entry.writesData()
                 && entry.data().orElseThrow().files().isPresent()
                 && entry.data().orElseThrow().paths().isEmpty()
+                && !entry.data().orElseThrow().needsNoStop()
                 && !entry.has(PlannedData.Use.RESERVE)
                 && !entry.has(PlannedData.Use.PREPARE)
                 && progress.isDone(number)

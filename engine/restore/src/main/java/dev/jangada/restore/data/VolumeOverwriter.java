@@ -107,6 +107,13 @@ final class VolumeOverwriter {
                 .orElseThrow(() -> new DataFailure(RestoreMessage.DRIFTED));
     }
 
+    /** Finds the users and the node of the data, for a write that stops nothing. */
+    VolumeUsers locate() {
+        users = VolumeUsers.of(cluster, key);
+        node = findNode(pvc());
+        return users;
+    }
+
     /** Finds the users and their node while they still run, and looks for obstacles. */
     void prepare() {
         KubeObject pvc = pvc();

@@ -43,6 +43,8 @@ enum VolumeStep {
                         : List.of(BIND_PREVIOUS, START);
             // These PVCs are created among the other objects, and VolumeFiller holds back their Pods.
             case NEW_VOLUME, IF_EMPTY, KEPT -> List.of();
+            // PutBackRunner does these, with nothing to stop or to start.
+            case PUT_BACK, TAKE_BACK -> List.of();
         };
     }
 }

@@ -194,6 +194,14 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
                 && !WorkloadSuspension.isAutoscaler(workload.groupKind());
     }
 
+    /** A Pod that has the volume mounted. Those of a Job come last, because they may end at any moment. */
+    public Optional<KubeObject> runningPod() {
+        return pods.stream()
+                .filter(DataRun::isRunning)
+                .min(Comparator.comparing(
+                        pod -> !pod.tree().at("/spec/restartPolicy").asText().equals("Always")));
+    }
+
     /** The node on which all Pods run; empty if there are none, or several. */
     public String node() {
         List<String> nodes = pods.stream()

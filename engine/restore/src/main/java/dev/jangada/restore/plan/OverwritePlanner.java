@@ -181,12 +181,31 @@ public final class OverwritePlanner {
                 .toList();
     }
 
-    /** The entry that undoes an overwrite; empty if it has changed nothing. */
-    Optional<PlanEntry> undo(Plan.Numbered done, RestoreProgress progress, KubeObject pvc) {
-        if (done.entry()
+    /** The entry that undoes a put-back, or its undo; empty if it has changed nothing. */
+    Optional<PlanEntry> undoWithoutStop(Plan.Numbered done, RestoreProgress progress, KubeObject pvc) {
+        PlannedData data = done.entry().data().orElseThrow();
+        if (!isSamePvc(done, pvc)) {
+            return Optional.of(cannot(pvc.key(), pvc, Reason.of(RestoreMessage.CHANGED_SINCE)));
+        }
+        Optional<PlannedData> reverse = data.use() == PlannedData.Use.TAKE_BACK
+                ? data.files().map(saved -> data.ofSaved(PlannedData.Use.PUT_BACK, saved))
+                : progress.dataStep(done.number(), DataStep.SAVED)
+                        .map(saved -> data.ofSaved(PlannedData.Use.TAKE_BACK, StoredData.of(saved)));
+        return reverse.map(other -> entry(pvc.key(), pvc, other))
+                .or(() -> Optional.of(cannot(pvc.key(), pvc, Reason.of(RestoreMessage.DATA_NOT_SAVED)))
+                        .filter(_ -> !data.savesCurrent()));
+    }
+
+    private static boolean isSamePvc(Plan.Numbered done, KubeObject pvc) {
+        return done.entry()
                 .live()
                 .filter(planned -> planned.uid().equals(pvc.uid()))
-                .isEmpty()) {
+                .isPresent();
+    }
+
+    /** The entry that undoes an overwrite; empty if it has changed nothing. */
+    Optional<PlanEntry> undo(Plan.Numbered done, RestoreProgress progress, KubeObject pvc) {
+        if (!isSamePvc(done, pvc)) {
             return Optional.of(cannot(pvc.key(), pvc, Reason.of(RestoreMessage.CHANGED_SINCE)));
         }
         boolean hasWritten = progress.dataStep(done.number(), DataStep.WRITING).isPresent();
@@ -218,7 +237,8 @@ public final class OverwritePlanner {
     private PlanEntry entry(Overwrite volume, KubeObject pvc) {
         String incomplete = DataMarks.incompleteSince(pvc);
         // Some paths do not make an incomplete volume complete.
-        return incomplete.isEmpty() || volume.data().paths().isEmpty()
+        return incomplete.isEmpty()
+                        || (volume.data().paths().isEmpty() && !volume.data().needsNoStop())
                 ? entry(volume.from(), pvc, volume.data())
                 : cannot(volume.from(), pvc, Reason.of(RestoreMessage.DATA_INCOMPLETE, incomplete));
     }
@@ -226,7 +246,14 @@ public final class OverwritePlanner {
     PlanEntry entry(ObjectKey from, KubeObject pvc, PlannedData data) {
         VolumeUsers users = VolumeUsers.withAutoscalers(target.source(), pvc.key());
         var consequences = new ArrayList<Consequence>();
-        if (data.files().isEmpty()) {
+        if (data.needsNoStop()) {
+            consequences.add(new Consequence(
+                    data.use() == PlannedData.Use.PUT_BACK
+                            ? ConsequenceType.FILES_PUT_BACK
+                            : ConsequenceType.FILES_TAKEN_BACK,
+                    pvc.key(),
+                    String.join(", ", data.targetPaths())));
+        } else if (data.files().isEmpty()) {
             users.stopped()
                     .forEach(workload ->
                             consequences.add(new Consequence(ConsequenceType.PODS_START, workload.key(), "")));

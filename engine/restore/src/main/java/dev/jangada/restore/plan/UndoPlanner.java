@@ -353,6 +353,13 @@ public final class UndoPlanner {
             // The namespaces and Secrets of reserved volumes belong to their applications by now.
             return Optional.empty();
         }
+        if (entry.data().filter(PlannedData::needsNoStop).isPresent()) {
+            Optional<PlanEntry> undo = live.flatMap(pvc -> overwrites.undoWithoutStop(numbered, progress, pvc));
+            if (undo.isEmpty()) {
+                dataNamespaces.add(entry.namespace());
+            }
+            return undo;
+        }
         if (entry.has(PlannedData.Use.OVERWRITE)) {
             Optional<PlanEntry> undo = live.flatMap(pvc -> overwrites.undo(numbered, progress, pvc));
             // The volume is mounted before anything else is changed.

@@ -17,10 +17,12 @@ import dev.jangada.volumes.pause.PauseWarning;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeStore;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -32,6 +34,14 @@ import java.util.TreeMap;
  */
 public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge, IntervalLimits intervalLimits)
         implements VolumeStatus.Reader {
+
+    /** Long enough for three weekly runs. */
+    private static final Duration GROWTH_PERIOD = Duration.ofDays(15);
+
+    private static final int MIN_GROWTH_RUNS = 3;
+
+    /** Twice the usual time between two prunes, which free space again. */
+    private static final int WARNING_DAYS = 14;
 
     /** Says when a volume has missed its interval. */
     @FunctionalInterface
@@ -140,7 +150,30 @@ public record VolumeStatusReader(String cluster, Optional<AgeLimit> maxAge, Inte
                 stored,
                 use(runs, entries, snapshots),
                 images,
-                intervals));
+                intervals,
+                filling(repository, entries, time.now())));
+    }
+
+    /** The largest run does not count, because a first backup is not repeated. */
+    private static Optional<VolumeStatus.Filling> filling(
+            Repository repository, List<VolumeRuns.Entry> runs, Instant now) {
+        List<VolumeRuns.Entry> recent = runs.stream()
+                .filter(run -> run.addedBytes() > 0 && run.time().isAfter(now.minus(GROWTH_PERIOD)))
+                .toList();
+        if (recent.size() < MIN_GROWTH_RUNS) {
+            return Optional.empty();
+        }
+        LongSummaryStatistics added =
+                recent.stream().mapToLong(VolumeRuns.Entry::addedBytes).summaryStatistics();
+        double days =
+                Duration.between(recent.getFirst().time(), recent.getLast().time())
+                                .toHours()
+                        / 24.0;
+        long daily = (long) ((added.getSum() - added.getMax()) / Math.max(1, days));
+        return repository.nestedRepository().freeBytes().stream()
+                .filter(free -> free < daily * (double) WARNING_DAYS)
+                .mapToObj(free -> new VolumeStatus.Filling(free, daily))
+                .findFirst();
     }
 
     private static VolumeStatus.Images images(VolumeRun.Stored stored) {

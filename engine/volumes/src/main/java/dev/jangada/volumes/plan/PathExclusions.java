@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The paths that a PVC excludes now: those of the settings, and those of its annotation. */
 public final class PathExclusions {
-    private static final String ANNOTATION = "jangada.dev/exclude-paths";
+    public static final String ANNOTATION = "jangada.dev/exclude-paths";
 
     private PathExclusions() {}
 

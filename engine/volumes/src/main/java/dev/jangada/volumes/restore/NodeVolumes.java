@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.concurrent.HostWorkers;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.PathSample;
+import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.CapturedTree;
+import dev.jangada.filetree.restore.PutBack;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.hosts.Command;
 import dev.jangada.kube.cluster.LiveSource;
@@ -17,6 +19,7 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
+import dev.jangada.restore.PlannedData;
 import dev.jangada.restore.RestoredKinds;
 import dev.jangada.restore.StoredData;
 import dev.jangada.restore.VolumeAccess;
@@ -75,6 +78,11 @@ public final class NodeVolumes implements VolumeAccess {
             Consumer<Problem> warnings,
             Optional<WrittenVolumes> written) {
 
+        Storage withCurrentCatalog() {
+            return new Storage(
+                    store, store.catalog(Optional.of(undo.cluster())), undo, transfer, excluded, warnings, written);
+        }
+
         /** The same storage, with which a volume gets only what differs from its last write. */
         public Storage with(Optional<WrittenVolumes> earlier) {
             return new Storage(store, catalog, undo, transfer, excluded, warnings, earlier);
@@ -109,6 +117,19 @@ public final class NodeVolumes implements VolumeAccess {
                         && backup.hasFiles())
                 .findFirst()
                 .orElseThrow(() -> new Problem(ExitCode.FAILED, VolumeRestoreMessage.VOLUME_BACKUP_GONE, files.id()));
+    }
+
+    /**
+     * The work of a plan that changes a volume while it is in use.
+     *
+     * @throws Problem if the catalog lacks one of its backups
+     */
+    public static PutBack putBack(VolumeStore store, VolumeCatalog catalog, PlannedData data, Transfer transfer) {
+        PlannedData.Additions additions = data.additions();
+        List<StoredTree> trees = Stream.concat(additions.earlier().stream(), data.files().stream())
+                .map(files -> store.content(require(catalog, files)).files())
+                .toList();
+        return new PutBack(trees, data.paths(), additions.suffix(), additions.skipsExisting(), transfer);
     }
 
     /** A volume backup as a plan stores it. */

@@ -2,6 +2,7 @@ package dev.jangada.volumes.restore;
 
 import dev.jangada.filetree.DatabaseParts;
 import dev.jangada.filetree.ExcludedPaths;
+import dev.jangada.filetree.HostDirectory;
 import dev.jangada.filetree.PathSample;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.Transfer;
@@ -10,6 +11,7 @@ import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.filetree.remote.Listing;
 import dev.jangada.filetree.remote.RemoteDirectory;
+import dev.jangada.filetree.restore.PutBack;
 import dev.jangada.filetree.restore.RestoredTree;
 import dev.jangada.filetree.restore.TreeRestore;
 import dev.jangada.filetree.restore.WrittenTree;
@@ -20,6 +22,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.NodeType;
 import dev.jangada.repository.lock.RepositoryLock;
+import dev.jangada.restore.PlannedData;
 import dev.jangada.restore.StoredData;
 import dev.jangada.restore.VolumeAccess;
 import dev.jangada.volumes.mount.TemporaryObjects;
@@ -54,7 +57,7 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
     /** With a mount point after it, the file by which an administrator confirms that its disk is gone. A reboot removes it. */
     private static final String NO_DISK_PREFIX = "/run/jangada-no-disk";
 
-    private final NodeVolumes.Storage storage;
+    private NodeVolumes.Storage storage;
     private final Map<String, CapturedTree> savedAhead;
     private final VolumePath path;
     private final KubeObject pvc;
@@ -145,7 +148,6 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
     @Override
     public StoredData save(StoredData replacement, List<String> paths, VolumeAccess.Progress progress) {
         ExcludedPaths excluded = withoutJournals(checkTarget(replacement), replacement);
-        var name = VolumeName.of(pvc);
         Instant started = Instant.now();
         try (VolumeWriter writer = undoWriter()) {
             CapturedTree tree = capture(writer, excluded, progress);
@@ -158,29 +160,97 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
             }
             writer.root().entry(tree.node());
             Consistency consistency = tree.changed().isEmpty() ? Consistency.UNCHANGED : Consistency.LIVE;
-            var summary = new VolumeSummary(
-                    name,
-                    VolumeMethod.FILES,
-                    consistency,
-                    /* withHooks= */ false,
-                    started,
-                    Instant.now(),
-                    tree.files(),
-                    tree.bytes());
-            VolumeRun.Stored stored = writer.finish(new VolumeRecord(
-                    summary,
-                    Optional.of(pvc),
-                    Optional.of(volume),
-                    path.host().node(),
-                    /* pod= */ Optional.empty(),
+            return finish(
+                    writer,
+                    summary(consistency, started, tree.files(), tree.bytes()),
                     tree.changed().count(),
                     tree.fingerprint(),
-                    /* dumps= */ List.of(),
-                    /* warnings= */ List.of(),
-                    excluded,
-                    path.diskMountPoint()));
-            return NodeVolumes.describe(stored.snapshot(), summary);
+                    excluded);
         }
+    }
+
+    private VolumeSummary summary(Consistency consistency, Instant started, long files, long bytes) {
+        return new VolumeSummary(
+                VolumeName.of(pvc),
+                VolumeMethod.FILES,
+                consistency,
+                /* withHooks= */ false,
+                started,
+                Instant.now(),
+                files,
+                bytes);
+    }
+
+    private StoredData finish(
+            VolumeWriter writer, VolumeSummary summary, long changedFiles, String fingerprint, ExcludedPaths excluded) {
+        VolumeRun.Stored stored = writer.finish(new VolumeRecord(
+                summary,
+                Optional.of(pvc),
+                Optional.of(volume),
+                path.host().node(),
+                /* pod= */ Optional.empty(),
+                changedFiles,
+                fingerprint,
+                /* dumps= */ List.of(),
+                /* warnings= */ List.of(),
+                excluded,
+                path.diskMountPoint()));
+        return NodeVolumes.describe(stored.snapshot(), summary);
+    }
+
+    @Override
+    public StoredData saveMissing(PlannedData data) {
+        HostDirectory target = inUse(data);
+        StoredData saved;
+        try (VolumeWriter writer = undoWriter()) {
+            PutBack.Saved list =
+                    putBackOf(data, storage.transfer()).save(target, writer.snapshot(), VolumeContent.DATA);
+            writer.root().entry(list.root());
+            Consistency consistency = NodeVolumes.require(
+                            storage.catalog(), data.files().orElseThrow())
+                    .summary()
+                    .consistency();
+            saved = finish(
+                    writer,
+                    summary(
+                            consistency,
+                            Instant.now(),
+                            list.survey().missing().count(),
+                            list.survey().bytes()),
+                    0,
+                    "",
+                    target.excluded());
+        }
+        storage = storage.withCurrentCatalog();
+        return saved;
+    }
+
+    @Override
+    public void putBack(PlannedData data, VolumeAccess.Progress progress) {
+        PutBack putBack = putBackOf(data, storage.transfer().withProgress(progress::report));
+        Optional<RepositoryLock> lock = putBack.trees().getLast().repository().lockForReading();
+        try {
+            NodeVolumes.warnings(putBack.write(inUse(data)), volume.name()).forEach(storage.warnings());
+        } finally {
+            lock.ifPresent(RepositoryLock::close);
+        }
+    }
+
+    @Override
+    public void takeBack(PlannedData data) {
+        putBackOf(data, storage.transfer()).takeBack(inUse(data));
+    }
+
+    private PutBack putBackOf(PlannedData data, Transfer transfer) {
+        return NodeVolumes.putBack(storage.store(), storage.catalog(), data, transfer);
+    }
+
+    private HostDirectory inUse(PlannedData data) {
+        if (path.isBlock()) {
+            throw new Problem(ExitCode.FAILED, VolumeRestoreMessage.VOLUME_MODE_DIFFERS);
+        }
+        return data(checkTarget(data.files().orElseThrow()))
+                .directory(path.host().root());
     }
 
     @Override

@@ -34,6 +34,7 @@ public final class VolumeRuns {
 
     private static final String RUN_TAG = Repository.VOLUME_RUN_TAG;
     private static final String RECORD_FILE = "volume-run.json";
+    private static final String ADDED_KEY = "added";
     private static final String LIMITED_TAG = "limited";
     private static final String FAILED_TAG = "failed";
     private static final String MANUAL_TAG = Backup.TAG + "-manual";
@@ -167,6 +168,7 @@ public final class VolumeRuns {
         tags.add(Tags.tag("volumes", run.stored().size()));
         tags.add(Tags.tag("gaps", run.gaps().size()));
         tags.add(Tags.tag("bytes", run.bytes()));
+        tags.add(Tags.tag(ADDED_KEY, run.addedBytes()));
         if (run.isLimited()) {
             tags.add(LIMITED_TAG);
         }
@@ -291,6 +293,15 @@ public final class VolumeRuns {
         /** How many PVCs and dumps were backed up. */
         public long withoutImages() {
             return volumes - (new Tags(tags).find(IMAGES_KEY).isPresent() ? 1 : 0);
+        }
+
+        /** By how many bytes the repository grew; 0 in the records of releases up to 1.2. */
+        public long addedBytes() {
+            return new Tags(tags)
+                    .find(ADDED_KEY)
+                    .filter(text -> text.matches("\\d{1,18}"))
+                    .map(Long::parseLong)
+                    .orElse(0L);
         }
 
         /** Whether this run has stored exactly these images. */

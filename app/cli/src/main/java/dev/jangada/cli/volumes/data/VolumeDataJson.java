@@ -1,8 +1,12 @@
 package dev.jangada.cli.volumes.data;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.volumes.backup.VolumeJson;
 import dev.jangada.kube.model.Json;
+import dev.jangada.repository.format.Node;
+import dev.jangada.repository.format.NodeAttributes;
+import dev.jangada.repository.format.NodeType;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeRuns;
 import dev.jangada.volumes.store.VolumeSummary;
@@ -37,5 +41,18 @@ public final class VolumeDataJson {
                 .put("files", summary.files())
                 .put("bytes", summary.bytes());
         return VolumeJson.addProtection(json, summary);
+    }
+
+    /** A file, directory or link, without its name. */
+    static ObjectNode of(Node node) {
+        NodeAttributes attributes = node.attributes();
+        ObjectNode json = Json.object()
+                .put("type", JsonOutput.name(node.type()))
+                .put("mode", "%04o".formatted(attributes.permissions()))
+                .put("uid", Integer.toUnsignedLong(attributes.uid()))
+                .put("gid", Integer.toUnsignedLong(attributes.gid()))
+                .put("bytes", node.size())
+                .put("modified", attributes.modified().toString());
+        return node.type() == NodeType.SYMLINK ? json.put("linkTarget", node.linkTarget()) : json;
     }
 }

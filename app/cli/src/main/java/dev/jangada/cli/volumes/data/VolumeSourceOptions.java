@@ -2,6 +2,7 @@ package dev.jangada.cli.volumes.data;
 
 import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.Jangada;
+import dev.jangada.kube.model.Glob;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.repository.catalog.RecordedSnapshots;
 import dev.jangada.operations.source.SourceName;
@@ -12,6 +13,7 @@ import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -81,5 +83,11 @@ final class VolumeSourceOptions {
     /** A command line that backs up the volumes of the same cluster. */
     String createCommand(Jangada jangada) {
         return use.followUp(jangada, "jangada", "backup", "create", "--volumes");
+    }
+
+    /** The namespaces that the patterns of {@code -n} select; all without that option. */
+    static Predicate<String> namespaces(Jangada jangada) {
+        List<Glob> globs = jangada.globals().namespaces().stream().map(Glob::of).toList();
+        return name -> globs.isEmpty() || globs.stream().anyMatch(glob -> glob.matches(name));
     }
 }

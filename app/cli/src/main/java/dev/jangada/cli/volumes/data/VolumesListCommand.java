@@ -13,7 +13,6 @@ import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.cli.terminal.TimeFormat;
 import dev.jangada.cli.volumes.backup.VolumeJson;
 import dev.jangada.cli.volumes.backup.VolumeRunView;
-import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.repository.catalog.RepositoryCatalog;
 import dev.jangada.operations.source.SourceVolumes;
@@ -65,10 +64,7 @@ public final class VolumesListCommand implements Callable<Integer> {
             Predicate<VolumeName> isShown;
             List<VolumeBackup> found;
             if (claim == null) {
-                List<Glob> namespaces =
-                        jangada.globals().namespaces().stream().map(Glob::of).toList();
-                isShown = name ->
-                        namespaces.isEmpty() || namespaces.stream().anyMatch(glob -> glob.matches(name.namespace()));
+                isShown = name -> VolumeSourceOptions.namespaces(jangada).test(name.namespace());
                 found = volumes.all().values().stream()
                         .filter(volume -> isShown.test(volume.name()))
                         .toList();

@@ -1,7 +1,6 @@
 package dev.jangada.cli.volumes.data;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.OutputOption;
@@ -12,11 +11,9 @@ import dev.jangada.filetree.StoredTree;
 import dev.jangada.kube.model.Json;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.format.Node;
-import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.NodeType;
 import dev.jangada.volumes.store.NodeText;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -80,7 +77,11 @@ public final class VolumesLsCommand implements Callable<Integer> {
             }
             json.writeEndArray();
             json.writeArrayFieldStart("entries");
-            list(files, isDirectory, (name, node) -> json(json, name, node));
+            list(
+                    files,
+                    isDirectory,
+                    (name, node) -> JsonOutput.write(
+                            json, Json.object().put("path", name).setAll(VolumeDataJson.of(node))));
             json.writeEndArray();
             json.writeEndObject();
         }
@@ -108,25 +109,5 @@ public final class VolumesLsCommand implements Callable<Integer> {
                         TimeFormat.text(node.attributes().modified()),
                         name,
                         node.type() == NodeType.SYMLINK ? " -> " + node.linkTarget() : ""));
-    }
-
-    private static void json(JsonGenerator out, String name, Node node) {
-        NodeAttributes attributes = node.attributes();
-        ObjectNode json = Json.object()
-                .put("path", name)
-                .put("type", JsonOutput.name(node.type()))
-                .put("mode", "%04o".formatted(attributes.permissions()))
-                .put("uid", Integer.toUnsignedLong(attributes.uid()))
-                .put("gid", Integer.toUnsignedLong(attributes.gid()))
-                .put("bytes", node.size())
-                .put("modified", attributes.modified().toString());
-        if (node.type() == NodeType.SYMLINK) {
-            json.put("linkTarget", node.linkTarget());
-        }
-        try {
-            out.writeTree(json);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -20,6 +20,7 @@ import dev.jangada.problem.Remark;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
+import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.lock.LockTiming;
 import dev.jangada.repository.write.DirectoryWriter;
@@ -44,10 +45,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /**
  * Writes backups with volume data into the repository of a fixture, without a cluster. A volume has {@code motd.txt} with its name and the
@@ -118,6 +121,53 @@ public record StoredVolumes(BackupFixture fixture, Selection selection, Excluded
                             List.of(),
                             Optional.empty()));
             return backup.id().brief();
+        }
+    }
+
+    /** Stores a backup of volumes with the given files, each by its path, and returns the beginning of its ID. */
+    String backUpFiles(Instant time, Map<String, Map<String, String>> volumes, long addedBytes) {
+        try (Repository repository = open()) {
+            Backup backup = create(repository, time, objects());
+            var store = new VolumeStore(repository);
+            Origin origin = Origin.of(backup, TOOL);
+            var stored = new ArrayList<VolumeRun.Stored>();
+            volumes.forEach((name, files) -> {
+                var summary = new VolumeSummary(
+                        VolumeName.parse(name).orElseThrow(),
+                        VolumeMethod.FILES,
+                        Consistency.UNCHANGED,
+                        false,
+                        time,
+                        time.plusSeconds(1),
+                        files.size(),
+                        1);
+                try (VolumeWriter writer = store.write(origin, Optional.empty())) {
+                    write(writer.root(), VolumeContent.DATA, files);
+                    Id id = writer.finish(VolumeRecord.withoutClaim(summary, "node1", List.of(), List.of()))
+                            .snapshot();
+                    stored.add(new VolumeRun.Stored(id, summary, addedBytes, List.of(), List.of()));
+                }
+            });
+            store.runs()
+                    .add(new VolumeRun(
+                            origin, time, time.plusSeconds(1), false, stored, List.of(), List.of(), Optional.empty()));
+            return backup.id().brief();
+        }
+    }
+
+    private static void write(DirectoryWriter parent, String name, Map<String, String> files) {
+        NodeAttributes attributes = NodeAttributes.of(0755, Instant.EPOCH);
+        try (DirectoryWriter directory = parent.directory(name, attributes)) {
+            var below = new TreeMap<String, Map<String, String>>();
+            files.forEach((path, text) -> {
+                String[] names = path.split("/", 2);
+                if (names.length == 1) {
+                    directory.file(path, attributes, text.getBytes(StandardCharsets.UTF_8));
+                } else {
+                    below.computeIfAbsent(names[0], _ -> new TreeMap<>()).put(names[1], text);
+                }
+            });
+            below.forEach((each, its) -> write(directory, each, its));
         }
     }
 
