@@ -89,6 +89,9 @@ public final class Bench {
             case "everyday" -> EverydayBench.run(or(sizes, 15_000).getFirst(), jangada, scratch);
             case "extract" -> ExtractBench.run(or(sizes, 70), jangada, scratch);
             case "extract-fill" -> ExtractBench.fill(sizes, jangada, scratch);
+            case "file-history" ->
+                FileHistoryBench.run(
+                        or(sizes, 1_000_000).getFirst(), sizes.size() > 1 ? sizes.get(1) : 100, jangada, scratch);
             case "fleet" -> FleetBench.run(or(sizes, 1_000), jangada);
             case "guide" -> GuideBench.run(or(sizes, 1_000), jangada, root.resolve("bench/guide-dump"), scratch);
             case "moment" -> MomentBench.run(or(sizes, 2_000, 100_000), jangada, scratch);
@@ -132,7 +135,7 @@ public final class Bench {
             default ->
                 throw new IllegalArgumentException(
                         "no benchmark " + name + "; there are all, " + String.join(", ", ALL)
-                                + ", baseline, certificates, changes, diagnose, drill-hosts, replay, rescue, serve, nights BACKUPS VOLUMES, storage MEGABYTES ROUNDS, plan, volumes-small FILES..., volumes-flat FILES..., volumes-large MEGABYTES..., etcd-fill MEGABYTES... and extract-fill MEGABYTES...");
+                                + ", baseline, certificates, changes, diagnose, drill-hosts, file-history FILES BACKUPS, replay, rescue, serve, nights BACKUPS VOLUMES, storage MEGABYTES ROUNDS, plan, volumes-small FILES..., volumes-flat FILES..., volumes-large MEGABYTES..., etcd-fill MEGABYTES... and extract-fill MEGABYTES...");
         }
     }
 
