@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -376,6 +377,30 @@ class ApplicationSchedulesTest {
         live(3 * 365);
     }
 
+    /** What is older than two days is thinned out to the same backups, whatever its interval was. So only those days have every run. */
+    @Test
+    @Tag("nightly")
+    void aRunStaysCheapAfterAYearAtFiveMinutes() {
+        life.choices.keepWithinDays = 2;
+        life.choices.keepWeekly = 52;
+        life.choices.applications = orders("every: 12h");
+        days(363, 2);
+        life.choices.applications = orders("every: 5m");
+        days(2, 24 * 12);
+
+        var calls = new ArrayList<Integer>();
+        while (calls.size() < 3) {
+            if (after(Duration.ofMinutes(5)).parts().keySet().equals(Set.of(Part.APPLICATIONS))) {
+                calls.add(machine.calls());
+            }
+        }
+
+        System.out.println("Requests of one run: " + calls);
+        assertThat(times(ORDERS)).hasSizeGreaterThan(2 * 24 * 12);
+        assertThat(calls).allMatch(count -> count <= 300);
+        assertIntact();
+    }
+
     private void live(int days) {
         var random = new Random(days);
         int keepDaily = 0;
@@ -384,15 +409,18 @@ class ApplicationSchedulesTest {
             if (day == 0 || random.nextInt(12) == 0) {
                 keepDaily = random.nextInt(2, 9);
                 daysWithRule = 0;
-                life.choices.applications =
-                        orders("every: 12h, retention: {keepDaily: " + keepDaily + "}") + ", " + WEEKLY_PHOTOS;
             }
+            // Hours are costly, so they come only once a quarter.
+            int runsPerDay = day % 91 == 30 || day % 91 == 31 ? 24 : 2;
+            life.choices.applications = orders(
+                            "every: %dh, retention: {keepDaily: %d}".formatted(24 / runsPerDay, keepDaily))
+                    + ", " + WEEKLY_PHOTOS;
             if (random.nextInt(10) == 0) {
                 // The machine is off, and catches up when it starts.
                 life.time.pass(Duration.ofHours(12));
                 assertThat(after(Duration.ofHours(12)).exitCode()).isEqualTo(ExitCode.DONE);
             } else {
-                days(1, 2);
+                days(1, runsPerDay);
             }
             List<Instant> kept = times(ORDERS);
             assertThat(kept.stream()
@@ -400,7 +428,10 @@ class ApplicationSchedulesTest {
                             .distinct())
                     .as("day %d", day)
                     .hasSizeGreaterThanOrEqualTo(Math.min(keepDaily, daysWithRule + 1));
-            assertThat(kept).as("day %d", day).hasSizeLessThanOrEqualTo(daysWithRule > 8 ? keepDaily + 6 : 30);
+            int ofHours = day % 91 >= 30 && day % 91 < 36 ? 48 : 0;
+            assertThat(kept)
+                    .as("day %d", day)
+                    .hasSizeLessThanOrEqualTo(ofHours + (daysWithRule > 8 ? keepDaily + 6 : 30));
             assertThat(restoredTime("backup:latest", ORDERS))
                     .isEqualTo(kept.getLast())
                     .isAfter(life.time.now().minusSeconds(60));
