@@ -52,6 +52,11 @@ public final class RunningPages implements AutoCloseable {
         return text(address + path);
     }
 
+    /** The value of the chosen radio button of a page. */
+    public String chosen(String path) {
+        return html(address + path).replaceFirst("(?s).*?type=\"radio\"[^>]* value=\"([^\"]*)\" checked.*", "$1");
+    }
+
     /**
      * Waits until a page has a form, and sends it.
      *

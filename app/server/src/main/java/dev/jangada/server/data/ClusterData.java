@@ -13,6 +13,7 @@ import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.storage.EtcdSource;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.continuous.incident.Incidents;
+import dev.jangada.operations.files.StoredFiles;
 import dev.jangada.operations.recover.procedure.ProcedureFinder;
 import dev.jangada.operations.repository.contents.BackupListing;
 import dev.jangada.operations.repository.contents.BrowseRepository;
@@ -228,6 +229,11 @@ public final class ClusterData implements AutoCloseable {
      */
     public BrowseRepository browse() {
         return new BrowseRepository(served.silent(), repository.get());
+    }
+
+    /** Lists the volume backups of the cluster now, to search or measure them. */
+    public StoredFiles storedFiles() {
+        return new StoredFiles(served.silent().withName(Optional.of(name)), repository.get());
     }
 
     /** Lists the backups of the cluster now. */

@@ -1,8 +1,8 @@
 package dev.jangada.server.frame;
 
 import dev.jangada.server.html.Address;
-import java.io.InputStream;
-import java.util.function.Supplier;
+import java.io.IOException;
+import java.io.OutputStream;
 
 /** What a person sees after a form was sent. */
 public sealed interface FormAnswer {
@@ -16,7 +16,13 @@ public sealed interface FormAnswer {
     /**
      * A file that the browser saves, and never shows.
      *
-     * @param content opens the file; the receiver closes it
+     * @param content a {@code Problem} before its first byte is shown as a page
      */
-    record Download(String name, Supplier<InputStream> content) implements FormAnswer {}
+    record Download(String name, Content content) implements FormAnswer {}
+
+    /** Writes the bytes of a download. */
+    @FunctionalInterface
+    interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
 }

@@ -6,6 +6,7 @@ import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.restore.ApplyMessage;
 import dev.jangada.operations.restore.ApplyRestore;
 import dev.jangada.operations.restore.PlannedRestore;
+import dev.jangada.operations.restore.PutBackRequest;
 import dev.jangada.operations.restore.ReadinessResult;
 import dev.jangada.operations.restore.RestoreDraft;
 import dev.jangada.operations.restore.RestoreTransform;
@@ -136,6 +137,31 @@ public final class RestoreJobs {
                 folder,
                 true,
                 _ -> restore.planWithRestOfServer(SourceName.Live.CURRENT, pvc, () -> folder)
+                        .close());
+        return folder.id();
+    }
+
+    /**
+     * Begins to plan the restore of some paths into an existing PVC. Nothing is changed.
+     *
+     * @param putBack what to add while the Pods run; empty to overwrite the paths
+     * @return the name of the restore
+     */
+    public String planFiles(VolumeName pvc, String source, List<String> paths, Optional<PutBackRequest> putBack) {
+        RestoreFolder folder = restores.create();
+        var restore = new RestoreVolume(
+                data.served().unattended(),
+                SourceName.parse(source),
+                pvc.name(),
+                Optional.of(pvc.namespace()),
+                paths,
+                false);
+        start(
+                folder,
+                true,
+                _ -> putBack.map(request ->
+                                restore.planPutBack(SourceName.Live.CURRENT, pvc, request, true, () -> folder))
+                        .orElseGet(() -> restore.planWithRestOfServer(SourceName.Live.CURRENT, pvc, () -> folder))
                         .close());
         return folder.id();
     }

@@ -22,9 +22,6 @@ import dev.jangada.server.login.PageUser;
 import dev.jangada.server.login.Role;
 import dev.jangada.server.login.Session;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -147,22 +144,15 @@ final class ClusterPages implements Site {
     /** Damaged data gives an error page, or breaks the connection once it has begun, so that no browser keeps half a file as complete. */
     private void download(Response response, Session session, PageContext context, FormAnswer.Download file)
             throws IOException {
-        try (InputStream content = file.content().get()) {
-            byte[] start;
-            try {
-                start = content.readNBytes(1);
-            } catch (Problem damaged) {
-                send(response, session, context, StatePages.notDone(section(context), damaged));
-                return;
+        var body = new DownloadStream(response, file.name());
+        try {
+            file.content().writeTo(body);
+            body.flush();
+        } catch (Problem damaged) {
+            if (body.hasBegun()) {
+                throw damaged;
             }
-            String fileName = URLEncoder.encode(file.name(), StandardCharsets.UTF_8)
-                    .replace("+", "%20")
-                    .replace("*", "%2A");
-            response.header("Content-Type", "application/octet-stream")
-                    .header("Content-Disposition", "attachment; filename*=UTF-8''" + fileName)
-                    .header("Content-Security-Policy", "default-src 'none'; sandbox allow-downloads");
-            response.body().write(start);
-            content.transferTo(response.body());
+            send(response, session, context, StatePages.notDone(section(context), damaged));
         }
     }
 

@@ -26,7 +26,7 @@ import dev.jangada.server.pages.objects.ObjectsPage;
 import dev.jangada.server.pages.overview.NamespacesPage;
 import dev.jangada.server.pages.overview.OverviewPage;
 import dev.jangada.server.pages.restore.RestorePages;
-import dev.jangada.server.pages.volumes.VolumesPage;
+import dev.jangada.server.pages.volumes.VolumePages;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -69,7 +69,7 @@ final class ClusterRoutes {
         var object = new ObjectPage(data, log);
         var restores = new RestoreJobs(data, jobs, log);
         var restore = new RestorePages(data, restores);
-        var volumes = new VolumesPage(data, restores);
+        var volumes = new VolumePages(data, restores, log);
         var drills = new DrillsPage(data, new DrillJobs(data, jobs, log));
         var backups = new BackupPages(data, new Verifications(data, jobs, log), new BackupJobs(data, jobs, log), log);
         this.all = List.of(
@@ -77,7 +77,7 @@ final class ClusterRoutes {
                 Route.of("namespaces", Section.OVERVIEW, new NamespacesPage(data))
                         .withPagesBelow(),
                 Route.of("backups", Section.BACKUPS, backups).withPagesBelow().withForms(backups),
-                Route.of("volumes", Section.VOLUMES, volumes).withForms(volumes),
+                Route.of("volumes", Section.VOLUMES, volumes).withPagesBelow().withForms(volumes),
                 Route.of("drills", Section.DRILLS, drills).withForms(drills),
                 Route.of("changes", Section.CHANGES, new ChangesPage(data)),
                 Route.of("objects", Section.OBJECTS, new ObjectsPage(data)),

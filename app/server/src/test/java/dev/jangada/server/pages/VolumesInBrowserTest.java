@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.jangada.backup.Backups;
 import dev.jangada.kube.model.Json;
+import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.Lab;
 import dev.jangada.lab.Wait;
 import dev.jangada.problem.Remark;
@@ -38,6 +39,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -197,6 +199,45 @@ class VolumesInBrowserTest {
         }
     }
 
+    @Test
+    void aFileIsFoundByItsNameAndTheSpaceIsShown(@TempDir Path profile) throws Exception {
+        try (PageServer server = PageServer.start(0, sample.changeable(), (name, link) -> links.add(link));
+                Chromium browser = Chromium.start(profile)) {
+            Tab tab = browser.open();
+            tab.open(links.getLast());
+            tab.await("Overview");
+            tab.click("Volumes");
+            tab.await("Find a file");
+            tab.run("document.querySelector('#pattern').value = '49.PDF'");
+            tab.click("Find a file");
+            tab.await("5 matches");
+            assertThat(tab.text()).contains("invoices/149.pdf", "shop/uploads: in the newest backup");
+            String find = server.address() + "/volumes/find?pattern=";
+            Looks.inBothLanguages(tab, find + "/invoices/49.pdf", "file-versions");
+            for (var expected : Map.of(
+                            ".pdf",
+                            "The first 50 matches",
+                            "onerror",
+                            SampleCluster.MARKUP,
+                            "none",
+                            "Nothing matches in 1 backup of 1 volume",
+                            "pdf&in=sohp",
+                            "Nothing was searched")
+                    .entrySet()) {
+                tab.open(find + expected.getKey() + "&lang=en");
+                tab.await(expected.getValue());
+            }
+
+            tab.click("Volumes");
+            tab.awaitFinished();
+            tab.click("Space in the repository");
+            tab.await("What the backups take");
+            assertThat(tab.text()).containsPattern("uploads\\s+\\d");
+            Looks.inBothLanguages(tab, server.address() + "/volumes/space?", "volume-space");
+            assertThat(tab.complaints()).isEmpty();
+        }
+    }
+
     private static Optional<Path> savedFile(Path directory) {
         return Stream.of(directory.toFile().listFiles())
                 .filter(file -> file.getName().endsWith(".html") && file.length() > 0)
@@ -236,6 +277,28 @@ class VolumesInBrowserTest {
             assertThat(downloads().getLast().toString())
                     .contains("\"user\":\"ana\"", "shop/uploads", "a~a~b")
                     .doesNotContain("script");
+
+            String directory = "archive=invoices&key=";
+            assertThat(rui.post(
+                                    files,
+                                    directory
+                                            + BrowserSession.formKey(
+                                                    rui.get(files).body()))
+                            .statusCode())
+                    .isEqualTo(403);
+            HttpResponse<String> archive = ana.post(
+                    files, directory + BrowserSession.formKey(ana.get(files).body()));
+            assertThat(archive.headers().firstValue("Content-Disposition").orElseThrow())
+                    .endsWith("invoices.tar");
+            assertThat(CommandResult.of(List.of("tar", "--list"), archive.body().getBytes(StandardCharsets.UTF_8))
+                            .orFail()
+                            .lines())
+                    .hasSize(MANY_FILES + 1)
+                    .contains("./invoices/500.pdf")
+                    .allMatch(path -> path.startsWith("./invoices"));
+            assertThat(folder.resolve(".local/state/jangada/audit.log"))
+                    .content()
+                    .containsOnlyOnce("directory-downloaded");
         }
     }
 
@@ -252,7 +315,10 @@ class VolumesInBrowserTest {
                         .contains("wiki/pages", "require the role view")
                         .doesNotContain("onerror");
             }
-            assertThat(eva.get(files).statusCode()).isEqualTo(403);
+            for (String closed : List.of(files, "/volumes/find?pattern=pdf", "/volumes/space")) {
+                assertThat(eva.get(closed).statusCode()).as(closed).isEqualTo(403);
+            }
+            assertThat(eva.get("/volumes").body()).doesNotContain("Find a file", "Space in the repository");
             assertThat(eva.get("/backups/create").statusCode()).isEqualTo(403);
         }
     }

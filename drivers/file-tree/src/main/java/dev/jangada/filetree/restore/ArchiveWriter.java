@@ -27,7 +27,7 @@ final class ArchiveWriter {
      * Prepares an archive.
      *
      * @param findsAllHoles whether every file is read twice, so that it takes as little space as possible
-     * @param isPatched the files that are left out, because they are changed in place
+     * @param isPatched the entries that are left out, such as files that are changed in place
      */
     ArchiveWriter(FileData data, ByteProgress progress, boolean findsAllHoles, Predicate<TreePath> isPatched) {
         this.isPatched = isPatched;

@@ -15,6 +15,8 @@ import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.NodeType;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -155,6 +157,16 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
      */
     public RestoredTree toLocal(Path directory) {
         return new LocalExtraction(selection(), new FileData(tree), transfer).run(directory);
+    }
+
+    /**
+     * Writes a tar archive. It has no entry for the root, which would change the directory that it is unpacked in.
+     *
+     * @throws Problem if a path is missing, or data is damaged
+     */
+    public void toArchive(OutputStream out) throws IOException {
+        new ArchiveWriter(new FileData(tree), new ByteProgress(transfer.progress()), false, TreePath::isRoot)
+                .write(selection()::entries, out);
     }
 
     private Selection selection() {

@@ -97,12 +97,12 @@ public record RestoreVolume(
     }
 
     /**
-     * Plans to overwrite a PVC with its own backup, together with those that have the rest of its database. Their data is saved first.
+     * Plans to overwrite a PVC with its own backup, and a whole one together with those that have the rest of its database. Their data is saved first.
      *
      * @param ownFolder gives the folder of the restore, once source and target are open
      */
     public PlannedRestore planWithRestOfServer(SourceName.Live to, VolumeName pvc, Supplier<RestoreFolder> ownFolder) {
-        return plan(to, pvc, /* savesCurrent= */ true, ownFolder, /* withRestOfServer= */ true);
+        return plan(to, pvc, /* savesCurrent= */ true, ownFolder, /* withRestOfServer= */ paths.isEmpty());
     }
 
     private PlannedRestore plan(

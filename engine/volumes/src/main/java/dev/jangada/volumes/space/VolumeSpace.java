@@ -1,9 +1,12 @@
 package dev.jangada.volumes.space;
 
+import dev.jangada.files.Shell;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeStore;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,6 +15,8 @@ import java.util.Optional;
  * @param namespaces by name
  */
 public record VolumeSpace(List<Namespace> namespaces) {
+
+    private static final int MAX_GROWING_PATHS = 5;
 
     /**
      * @param bytes all that its backups need
@@ -34,7 +39,24 @@ public record VolumeSpace(List<Namespace> namespaces) {
      *
      * @param exclusion the annotation of the PVC that also excludes it, as {@code KEY=VALUE}; empty for a database, and if no pattern can name it
      */
-    public record Growth(String path, long dailyBytes, Optional<String> exclusion) {}
+    public record Growth(String path, long dailyBytes, Optional<String> exclusion) {
+
+        /** The command that excludes the path from the backups of its volume. */
+        public Optional<String> command(VolumeName volume) {
+            return exclusion.map(annotation -> Shell.line(List.of(
+                    "kubectl", "annotate", "pvc", volume.name(), "-n", volume.namespace(), "--overwrite", annotation)));
+        }
+    }
+
+    /** The paths that add the most, with their volumes. */
+    public List<Map.Entry<VolumeName, Growth>> fastestGrowing() {
+        return namespaces.stream()
+                .flatMap(namespace -> namespace.volumes().stream())
+                .flatMap(volume -> volume.growth().stream().map(growth -> Map.entry(volume.name(), growth)))
+                .sorted(Comparator.comparingLong(each -> -each.getValue().dailyBytes()))
+                .limit(MAX_GROWING_PATHS)
+                .toList();
+    }
 
     /**
      * Reads each directory of all volume backups once, and no content. The caller holds a lock for reading.

@@ -6,7 +6,6 @@ import dev.jangada.cli.access.BackupAccessOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.common.JsonOutput;
 import dev.jangada.cli.common.OutputOption;
-import dev.jangada.cli.common.ShellWords;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TextTable;
 import dev.jangada.kube.model.Json;
@@ -18,7 +17,6 @@ import dev.jangada.volumes.store.VolumeName;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -29,8 +27,6 @@ import picocli.CommandLine.Mixin;
 /** {@code jangada volumes space}: shows what each namespace and volume takes of the repository, and what makes it grow. */
 @Command(name = "space")
 public final class VolumesSpaceCommand implements Callable<Integer> {
-
-    private static final int MAX_GROWING_PATHS = 5;
 
     private final Jangada jangada;
 
@@ -87,12 +83,7 @@ public final class VolumesSpaceCommand implements Callable<Integer> {
         }
         terminal.print(table);
         free.ifPresent(bytes -> terminal.say(VolumeDataMessage.SPACE_FREE, terminal.size(bytes)));
-        namespaces.stream()
-                .flatMap(namespace -> namespace.volumes().stream())
-                .flatMap(volume -> volume.growth().stream().map(growth -> Map.entry(volume.name(), growth)))
-                .sorted(Comparator.comparingLong(each -> -each.getValue().dailyBytes()))
-                .limit(MAX_GROWING_PATHS)
-                .forEach(each -> print(each.getKey(), each.getValue()));
+        new VolumeSpace(namespaces).fastestGrowing().forEach(each -> print(each.getKey(), each.getValue()));
     }
 
     private void print(VolumeName volume, VolumeSpace.Growth growth) {
@@ -104,17 +95,7 @@ public final class VolumesSpaceCommand implements Callable<Integer> {
                 growth.path(),
                 terminal.size(growth.dailyBytes()),
                 growth.exclusion().isPresent() ? 1 : 0);
-        growth.exclusion()
-                .ifPresent(annotation -> terminal.line("  "
-                        + ShellWords.of(List.of(
-                                "kubectl",
-                                "annotate",
-                                "pvc",
-                                volume.name(),
-                                "-n",
-                                volume.namespace(),
-                                "--overwrite",
-                                annotation))));
+        growth.command(volume).ifPresent(command -> terminal.line("  " + Terminal.printable(command)));
     }
 
     private void json(List<VolumeSpace.Namespace> namespaces, OptionalLong free) throws IOException {

@@ -2,9 +2,11 @@ package dev.jangada.cli.volumes.data;
 
 import static dev.jangada.cli.backup.BackupFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.cli.CliResult;
 import dev.jangada.cli.backup.BackupFixture;
+import dev.jangada.cli.serve.RunningPages;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.SshServer;
 import dev.jangada.lab.Standalone;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Standalone
 class PutBackCommandTest {
 
+    @SuppressWarnings("InlineFormatString") // It would hide the steps.
     private static final String OBJECTS = """
         {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop"}}
         {"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"default","namespace":"shop"}}
@@ -39,7 +42,8 @@ class PutBackCommandTest {
 
     @Test
     void filesReturnAndLeaveAgainWhileThePodRuns(@TempDir Path folder) throws IOException {
-        Path volume = Files.createDirectories(folder.resolve("volume/docs")).getParent();
+        Path volume = folder.resolve("volume");
+        Files.createDirectories(volume.resolve("docs"));
         try (ControlPlane cluster = ControlPlane.start(options -> options.withoutControllerManager());
                 SshServer node = SshServer.start()) {
             BackupFixture fixture = start(cluster, node, folder);
@@ -87,8 +91,27 @@ class PutBackCommandTest {
             undoNewest(fixture);
             assertThat(volume.toFile().list()).containsExactlyInAnyOrder("conf", "docs");
             assertThat(volume.resolve("conf")).hasContent("b");
+            putsBackInTheWebUi(fixture, volume);
             assertThat(cluster.api().get("/api/v1/namespaces/shop/pods").findValues("deletionTimestamp"))
                     .isEmpty();
+        }
+    }
+
+    private static void putsBackInTheWebUi(BackupFixture fixture, Path volume) {
+        try (RunningPages pages = fixture.serve("--allow-changes")) {
+            String found = "/volumes/find?pattern=ancient";
+            pages.await(found, "docs/ancient", "deleted between");
+            String form = "/volumes/files?volume=shop%2Fdata";
+            String copy = "copy=" + pages.chosen(found);
+            assertThatThrownBy(() -> pages.submit(found, form, copy + "&mode=REPLACE"))
+                    .hasMessageContaining("Nothing is selected");
+
+            String restore = pages.submit(found, form, copy + "&mode=MISSING&directory=docs&path.7=ancient");
+            pages.await(restore, "lacks 1 file");
+            pages.submit(restore + "/confirm", restore + "/confirm", "");
+            pages.await(restore, "Wrote and verified the data of 1 volume.", "Plan undo");
+
+            assertThat(volume.resolve("docs/ancient")).hasContent("x");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.jangada.server.pages.volumes;
 
 import static dev.jangada.server.frame.Forms.form;
+import static dev.jangada.server.frame.Forms.hidden;
 import static dev.jangada.server.frame.PageParts.breadcrumb;
 import static dev.jangada.server.frame.PageParts.command;
 import static dev.jangada.server.frame.PageParts.h1;
@@ -12,7 +13,6 @@ import static dev.jangada.server.frame.Tables.columns;
 import static dev.jangada.server.frame.Tables.rowHead;
 import static dev.jangada.server.frame.Tables.table;
 import static dev.jangada.server.frame.Tables.tr;
-import static dev.jangada.server.html.Attribute.attr;
 import static dev.jangada.server.html.Html.each;
 import static dev.jangada.server.html.Html.link;
 import static dev.jangada.server.html.Html.tag;
@@ -26,7 +26,6 @@ import dev.jangada.repository.format.NodeType;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.FormAnswer;
 import dev.jangada.server.frame.LocaleFormat;
-import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageContext;
 import dev.jangada.server.frame.PageParts;
@@ -35,20 +34,18 @@ import dev.jangada.server.html.Address;
 import dev.jangada.server.html.Html;
 import dev.jangada.server.http.Form;
 import dev.jangada.server.login.AuditLog;
-import dev.jangada.server.login.Role;
 import dev.jangada.volumes.store.NodeText;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeSummary;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /**
- * One directory in a volume backup, with a download for each file. Only volumes of the served cluster can be named.
+ * One directory in a volume backup, whose entries can be downloaded and restored. Only volumes of the served cluster can be named.
  *
  * @param log records each download before it begins
  */
@@ -57,15 +54,10 @@ public record FilesPage(ClusterData data, AuditLog log) {
     /** The last segment of the address, below that of a backup. */
     public static final String ACTION = "files";
 
-    /** Volumes hold whole databases, so this is stricter than for a value of a Secret. A download changes nothing. */
-    private static final Role DOWNLOAD_ROLE = Role.RESTORE;
-
     private static final int MAX_ROWS = 500;
-    private static final int FORBIDDEN = 403;
     private static final String VOLUME_PARAMETER = "volume";
     private static final String PATH_PARAMETER = "path";
     private static final String SKIP_PARAMETER = "skip";
-    private static final String FILE_FIELD = "file";
 
     static Address address(Backup backup, VolumeName volume) {
         return Section.backup(backup, ACTION).with(VOLUME_PARAMETER, volume.toString());
@@ -98,8 +90,17 @@ public record FilesPage(ClusterData data, AuditLog log) {
         // A block volume is a single file.
         boolean isFile = files.root().type() == NodeType.FILE;
         files.list(path.toString(), _ -> count.incrementAndGet());
-        List<Html> rows = NameOrder.page(files, path.toString(), count.get(), skip, MAX_ROWS).stream()
-                .map(node -> row(context, root, isFile ? path : path.child(node.name()), node))
+        List<Node> nodes = NameOrder.page(files, path.toString(), count.get(), skip, MAX_ROWS);
+        List<Html> rows = IntStream.range(0, nodes.size())
+                .mapToObj(i -> isFile
+                        ? row(context, root, path, nodes.get(i), Html.NONE, Html.NONE)
+                        : row(
+                                context,
+                                root,
+                                volume.name(),
+                                path.child(nodes.get(i).name()),
+                                nodes.get(i),
+                                i))
                 .toList();
         long left = count.get() - skip - rows.size();
         Html table = table(
@@ -110,7 +111,7 @@ public record FilesPage(ClusterData data, AuditLog log) {
                         column(".wide", VolumesPageMessage.HEAD_MODIFIED),
                         column(".wide", VolumesPageMessage.HEAD_MODE),
                         column(".wide", VolumesPageMessage.HEAD_OWNER),
-                        when(mayDownload(context), column(".num", VolumesPageMessage.HEAD_DOWNLOAD))),
+                        when(FileDownloads.isAllowed(context), column(".num", VolumesPageMessage.HEAD_DOWNLOAD))),
                 rows);
         Html title = text(VolumesPageMessage.FILES_TITLE, volume.name().toString());
         VolumeSummary summary = volume.summary();
@@ -135,16 +136,33 @@ public record FilesPage(ClusterData data, AuditLog log) {
                 sheet(
                         "directory",
                         ancestors(root, volume, path),
-                        count.get() == 0 ? p(VolumesPageMessage.EMPTY_DIRECTORY) : form(context, root, table),
+                        count.get() == 0
+                                ? p(VolumesPageMessage.EMPTY_DIRECTORY)
+                                : form(
+                                        context,
+                                        root,
+                                        table,
+                                        when(
+                                                !isFile,
+                                                hidden(
+                                                        FileForm.COPY_FIELD,
+                                                        volume.id().toString()),
+                                                FileForm.directory(path),
+                                                FileForm.controls(
+                                                        volume.name(),
+                                                        0,
+                                                        FileForm.Mode.MISSING,
+                                                        VolumesPageMessage.RESTORE_SELECTED,
+                                                        when(
+                                                                FileDownloads.isAllowed(context),
+                                                                FileDownloads.archiveButton(path))))),
                         when(
                                 left > 0,
                                 p(link(
                                         root.with(PATH_PARAMETER, path.escaped())
                                                 .with(SKIP_PARAMETER, Long.toString(skip + rows.size())),
                                         text(VolumesPageMessage.MORE_ENTRIES, Math.min(left, MAX_ROWS))))),
-                        tag(
-                                "p.small.quiet",
-                                mayDownload(context) ? VolumesPageMessage.DOWNLOAD_RECORDED : missingRole(context))),
+                        tag("p.small.quiet", FileDownloads.note(context))),
                 command(data.commandLine(arguments.toArray(String[]::new))));
     }
 
@@ -160,75 +178,44 @@ public record FilesPage(ClusterData data, AuditLog log) {
         });
     }
 
-    private static Html row(PageContext context, Address root, FilePath path, Node node) {
+    private static Html row(
+            PageContext context, Address root, VolumeName volume, FilePath path, Node node, int number) {
+        return row(
+                context,
+                root,
+                path,
+                node,
+                FileForm.checkbox(context, number, node.name()),
+                when(
+                        node.type() == NodeType.FILE,
+                        " ",
+                        tag("span.small", link(FindPage.address(volume, path), VolumesPageMessage.VERSIONS))));
+    }
+
+    private static Html row(PageContext context, Address root, FilePath path, Node node, Html before, Html after) {
         LocaleFormat format = context.format();
         String name = FilePath.printable(node.name());
         boolean isFile = node.type() == NodeType.FILE;
         return tr(
                 rowHead(
+                        before,
                         node.type() == NodeType.DIRECTORY
                                 ? link(root.with(PATH_PARAMETER, path.escaped()), name + "/")
                                 : name,
                         when(
                                 node.type() == NodeType.SYMLINK,
-                                tag("span.quiet", " → ", FilePath.printable(node.linkTarget())))),
+                                tag("span.quiet", " → ", FilePath.printable(node.linkTarget()))),
+                        after),
                 tag("td.num", when(isFile, format.size(node.size()))),
                 tag("td.wide", format.time(node.attributes().modified())),
                 tag("td.wide", PageParts.code(NodeText.mode(node))),
                 tag("td.wide", NodeText.owner(node)),
-                when(
-                        mayDownload(context),
-                        tag(
-                                "td.num",
-                                when(
-                                        isFile,
-                                        tag(
-                                                "button.plain",
-                                                attr("name", FILE_FIELD),
-                                                attr("value", path.escaped()),
-                                                attr("aria-label", format.text(VolumesPageMessage.DOWNLOAD_FILE, name)),
-                                                VolumesPageMessage.DOWNLOAD)))));
+                when(FileDownloads.isAllowed(context), tag("td.num", FileDownloads.button(context, path, node))));
     }
 
-    private static boolean mayDownload(PageContext context) {
-        return context.role().includes(DOWNLOAD_ROLE);
-    }
-
-    private static Html missingRole(PageContext context) {
-        return text(
-                VolumesPageMessage.DOWNLOAD_NEEDS_ROLE,
-                DOWNLOAD_ROLE.word(),
-                context.role().word());
-    }
-
-    /** Responds with a file; empty if the backup has no such regular file. */
+    /** Responds with a file or directory; empty if the backup has none such. */
     public Optional<FormAnswer> download(PageContext context, Backup backup, Form form) {
-        if (!mayDownload(context)) {
-            Html refusal = missingRole(context);
-            return Optional.of(new FormAnswer.Show(Page.of(refusal, Section.BACKUPS, head(Mark.BAD.headline(refusal)))
-                    .withStatus(FORBIDDEN)));
-        }
-        FilePath path = FilePath.parse(form.field(FILE_FIELD));
-        return volume(context, backup).flatMap(volume -> {
-            StoredTree files = data.browse().files(volume);
-            return files.find(path.toString())
-                    .filter(node -> node.type() == NodeType.FILE)
-                    .map(node -> {
-                        log.add(
-                                context.user(),
-                                "file-downloaded",
-                                Map.of(
-                                        "source",
-                                        backup.sourceName(),
-                                        "volume",
-                                        volume.name().toString(),
-                                        "snapshot",
-                                        volume.id().toString(),
-                                        "path",
-                                        path.escaped()));
-                        return new FormAnswer.Download(
-                                FilePath.printable(node.name()), () -> files.read(path.toString()));
-                    });
-        });
+        return volume(context, backup)
+                .flatMap(volume -> new FileDownloads(data, log).answer(context, backup.sourceName(), volume, form));
     }
 }

@@ -59,6 +59,7 @@ record VolumePage(ClusterData data, VolumeInventory.Volume volume) {
                         context.format(),
                         volume.hold().stream().toList(),
                         data.cluster().hints()),
+                when(copies.stream().anyMatch(copy -> copy.data().hasFiles()), FindPage.searchForm(context, "", name)),
                 copies.stream()
                         .filter(copy -> copy.source().equals(context.request().parameter(VolumesPage.SOURCE_FIELD)))
                         .findFirst()

@@ -22,40 +22,37 @@ import static dev.jangada.server.html.Html.when;
 import dev.jangada.operations.repository.contents.VolumeInventory;
 import dev.jangada.server.data.ClusterData;
 import dev.jangada.server.frame.FormAnswer;
-import dev.jangada.server.frame.FormHandler;
 import dev.jangada.server.frame.HoldList;
 import dev.jangada.server.frame.LocaleFormat;
 import dev.jangada.server.frame.Mark;
 import dev.jangada.server.frame.Note;
 import dev.jangada.server.frame.Page;
 import dev.jangada.server.frame.PageContext;
-import dev.jangada.server.frame.PageHandler;
 import dev.jangada.server.frame.Section;
 import dev.jangada.server.frame.StatePages;
 import dev.jangada.server.html.Address;
 import dev.jangada.server.html.Html;
 import dev.jangada.server.http.Form;
 import dev.jangada.server.jobs.RestoreJobs;
+import dev.jangada.server.login.Role;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import java.time.Duration;
 import java.util.Optional;
 
 /** All PVCs of the cluster with the state of their backups, worst first. */
-public record VolumesPage(ClusterData data, RestoreJobs restores) implements PageHandler, FormHandler {
+record VolumesPage(ClusterData data, RestoreJobs restores) {
     static final String SOURCE_FIELD = "from";
     static final String FORCE_FIELD = "force";
 
     private static final String NAME_PARAMETER = "name";
-    private static final Duration INVENTORY_TTL = Duration.ofSeconds(30);
+    static final Duration INVENTORY_TTL = Duration.ofSeconds(30);
 
     static Address address(VolumeName name) {
         return Section.VOLUMES.address().with(NAME_PARAMETER, name.toString());
     }
 
-    @Override
-    public Optional<Page> page(PageContext context) {
-        data.requireRepository();
+    Optional<Page> page(PageContext context) {
         VolumeInventory inventory = data.volumes().require(data.recently(INVENTORY_TTL));
         String name = context.request().parameter(NAME_PARAMETER);
         if (!name.isEmpty()) {
@@ -84,13 +81,21 @@ public record VolumesPage(ClusterData data, RestoreJobs restores) implements Pag
                         .findFirst()
                         .map(why -> StatePages.notShown(VolumesPageMessage.RECORDS_DAMAGED, why)),
                 inventory.clusterUnknown().map(_ -> Note.PLAIN.paragraph(VolumesPageMessage.CLUSTER_UNKNOWN)),
+                when(hasCopies, FindPage.searchForm(context, "", "")),
                 when(
                         !inventory.volumes().isEmpty(),
                         tag(
                                 "section.sheet",
                                 attr("aria-label", context.format().text(VolumesPageMessage.TITLE)),
                                 list(context, inventory),
-                                when(hasCopies, tag("p.small.quiet", VolumesPageMessage.SELECT_TO_RESTORE)))),
+                                when(
+                                        hasCopies,
+                                        tag("p.small.quiet", VolumesPageMessage.SELECT_TO_RESTORE),
+                                        when(
+                                                context.role().includes(Role.VIEW),
+                                                p(link(
+                                                        Address.of("volumes", SpacePage.SEGMENT),
+                                                        VolumesPageMessage.SPACE)))))),
                 HoldList.of(
                         context.format(),
                         inventory.volumes().stream()
@@ -104,8 +109,7 @@ public record VolumesPage(ClusterData data, RestoreJobs restores) implements Pag
     }
 
     /** Plans to restore a volume. The plan asks for confirmation, like any other. */
-    @Override
-    public Optional<FormAnswer> answer(PageContext context, Form form) {
+    Optional<FormAnswer> answer(PageContext context, Form form) {
         String name = context.request().parameter(NAME_PARAMETER);
         String source = form.field(SOURCE_FIELD);
         // Only what the page offers is opened: any other source may belong to another cluster.
