@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  */
 public enum HostPage {
     QUORUM("quorum"),
+    RECOVER("recover"),
     LOST_HOST("replace-node"),
     HOST_FILES("repairs");
 

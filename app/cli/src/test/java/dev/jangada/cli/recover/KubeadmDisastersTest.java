@@ -215,6 +215,7 @@ class KubeadmDisastersTest {
         assertThat(cluster.host("node3").has("/var/lib/etcd/member")).isFalse();
 
         HostPage.QUORUM.verify(folder, cluster.inventory());
+        HostPage.RECOVER.verify(folder, cluster.inventory());
         assertRecovers();
     }
 
