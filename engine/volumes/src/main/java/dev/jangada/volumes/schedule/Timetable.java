@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +42,9 @@ public final class Timetable {
         /** The frequent volumes that are due. */
         FREQUENT
     }
+
+    /** The most by which the time between two runs of the calendar is taken to vary. */
+    private static final Duration MAX_START_VARIATION = Duration.ofHours(6);
 
     private final VolumeRules settings;
     private final SortedMap<VolumeName, VolumeRule> rules;
@@ -175,7 +179,9 @@ public final class Timetable {
         Optional<Duration> every = every(rules, name);
         boolean isFrequent = every.filter(settings::isFrequent).isPresent();
         // The interval would be over before the next run, and runs are never exactly one interval apart.
-        Instant nextRun = now.plus(settings.betweenRuns()).minus(Duration.ofHours(6));
+        Duration variation = Collections.min(
+                List.of(MAX_START_VARIATION, settings.betweenRuns().dividedBy(4)));
+        Instant nextRun = now.plus(settings.betweenRuns()).minus(variation);
         return switch (turn) {
             case ALL -> true;
             case FREQUENT -> isFrequent && isDue(every.orElseThrow(), newest, now);

@@ -14,7 +14,10 @@ import dev.jangada.problem.ResticDuration;
 import dev.jangada.volumes.plan.VolumePlan;
 import dev.jangada.volumes.plan.VolumePlan.Copy;
 import dev.jangada.volumes.schedule.Timetable.Turn;
+import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.VolumeMethod;
 import dev.jangada.volumes.store.VolumeName;
+import dev.jangada.volumes.store.VolumeSummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -173,5 +176,27 @@ class VolumeRulesTest {
                                 .map(copy -> copy.name().name())
                                 .toList()))
                 .containsExactly(List.of("db", "wal", "replica", "invoices"), List.of("media"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT30M, PT1H", "PT1H, PT4H", "PT6H, PT12H", "PT6H, P1D", "P1D, P7D", "P7D, P14D"})
+    void aLongIntervalIsKeptWhateverTheCalendar(Duration betweenRuns, Duration every) {
+        var rules = new VolumeRules(
+                List.of(rule("app", Optional.of(every), Optional.empty())), Optional.empty(), betweenRuns);
+        Copy media = copy(claim("media"), "web", "web");
+        var timetable =
+                new Timetable(rules, Map.of(media.name(), rules.of(media.claim(), annotated())), List.of(media));
+        var plan = new VolumePlan(List.of(media), List.of(), List.of(), List.of());
+        Instant last = Instant.EPOCH.plusSeconds(40);
+        var newest =
+                new VolumeSummary(media.name(), VolumeMethod.FILES, Consistency.UNCHANGED, false, last, last, 1, 1);
+
+        assertThat(Stream.iterate(Instant.EPOCH.plus(betweenRuns), run -> run.plus(betweenRuns))
+                        .filter(run -> !timetable
+                                .select(plan, Turn.CALENDAR, Map.of(media.name(), newest), run)
+                                .copies()
+                                .isEmpty())
+                        .findFirst())
+                .contains(Instant.EPOCH.plus(every));
     }
 }
