@@ -46,16 +46,16 @@ public record ApplicationSettings(List<Rule> rules, Optional<Limits> limits) {
     }
 
     /** How often the timer must start a run; empty if the runs of the calendar are enough. */
-    public Optional<Duration> timerInterval(ScheduleSettings schedule) {
+    Optional<Duration> timerInterval(Duration betweenVolumeRuns) {
         List<Duration> shorter = Stream.concat(
                         rules.stream().flatMap(rule -> rule.every.stream()), limits.map(Limits::minInterval).stream())
-                .filter(every -> every.compareTo(schedule.longestInterval()) < 0)
+                .filter(every -> every.compareTo(betweenVolumeRuns) < 0)
                 .toList();
         return Stream.of(30, 15, 10)
                 .map(Duration::ofMinutes)
                 .filter(step -> shorter.stream().allMatch(every -> every.toSeconds() % step.toSeconds() == 0))
                 .findFirst()
                 .or(() -> Optional.of(MIN_INTERVAL))
-                .filter(_ -> !shorter.isEmpty() && !schedule.copyOnly());
+                .filter(_ -> !shorter.isEmpty());
     }
 }

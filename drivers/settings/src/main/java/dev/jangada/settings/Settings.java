@@ -2,6 +2,8 @@ package dev.jangada.settings;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,7 +57,16 @@ public record Settings(
 
     /** How often the timer must start a run for the intervals of applications; empty if the runs of the calendar are enough. */
     public Optional<Duration> timerInterval() {
-        return volumes.applications().timerInterval(schedule).filter(_ -> volumes.enabled());
+        return volumes.applications()
+                .timerInterval(betweenVolumeRuns())
+                .filter(_ -> volumes.enabled() && !schedule.copyOnly());
+    }
+
+    /** The longest time between two runs of the calendar that back up volumes. A shorter interval needs runs of its own. */
+    public Duration betweenVolumeRuns() {
+        // With "never", every interval is shorter.
+        Duration every = volumes.every().every().orElse(ChronoUnit.MILLENNIA.getDuration());
+        return Collections.max(List.of(schedule.longestInterval(), every));
     }
 
     /** The copy that has a name. */

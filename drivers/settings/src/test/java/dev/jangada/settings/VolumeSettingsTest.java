@@ -153,6 +153,16 @@ class VolumeSettingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"7d, 1d, true", "never, 30d, true", "7d, 7d, false", "always, 1d, false", "6h, 1d, false"})
+    void anIntervalThatIsShorterThanThatOfAllVolumesGetsItsOwnRuns(String ofAll, String own, boolean hasOwnRuns)
+            throws IOException {
+        Settings settings = read("{volumes: {every: %s}, applications: [{name: a, every: %s}]}".formatted(ofAll, own))
+                .settings();
+
+        assertThat(settings.timerInterval().isPresent()).isEqualTo(hasOwnRuns);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {volumes: true, applications: [{name: a, every: 1m}]}        | applications.every must be 5m or more
             {volumes: true, applicationLimits: {minInterval: 2d}}        | has a minimum above its maximum

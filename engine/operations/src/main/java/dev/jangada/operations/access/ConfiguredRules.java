@@ -22,7 +22,7 @@ public final class ConfiguredRules {
                                 limits.maxInterval(),
                                 limits.minRetention(),
                                 limits.maxRetention())),
-                settings.schedule().longestInterval());
+                settings.betweenVolumeRuns());
     }
 
     private static VolumeRules.Rule rule(ApplicationSettings.Rule rule) {

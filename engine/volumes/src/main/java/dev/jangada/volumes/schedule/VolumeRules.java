@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * Gives PVCs their intervals and retention rules: those of the first rule that has any, or else what an annotation asks for.
  *
  * @param limits present if annotations count
- * @param betweenRuns the longest time between two runs of the calendar
+ * @param betweenRuns the longest time between two runs of the calendar that back up volumes
  */
 public record VolumeRules(List<Rule> rules, Optional<Limits> limits, Duration betweenRuns) {
 
