@@ -43,13 +43,17 @@ public final class PrintedTime {
         return specified.equals(exact.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** A duration: {@code 4.6 s}, {@code 46 s}, {@code 3 min 5 s}, {@code 2 h 5 min}. */
+    /** A duration: {@code 4.6 s}, {@code 46 s}, {@code 3 min 5 s}, {@code 2 h 5 min}, {@code 7 d}. */
     public static String duration(Locale locale, Duration duration) {
         if (duration.toSeconds() < MAX_SECONDS_WITH_TENTHS) {
             return String.format(locale, "%.1f s", Math.floor(duration.toMillis() / 100.0) / 10);
         }
         if (duration.toMinutes() == 0) {
             return duration.toSeconds() + " s";
+        }
+        // Only an interval from the settings is exactly so long, and it was written in days.
+        if (duration.toDays() > 1 && duration.equals(Duration.ofDays(duration.toDays()))) {
+            return duration.toDays() + " d";
         }
         return duration.toHours() == 0
                 ? duration.toMinutes() + " min" + rest(duration.toSecondsPart(), "s")

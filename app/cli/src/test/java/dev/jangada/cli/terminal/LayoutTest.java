@@ -101,6 +101,8 @@ final class LayoutTest {
                 .containsExactly("0.0 s", "9.9 s", "59 s", "3 min 5 s", "2 min", "2 h 5 min", "2 h");
         assertThat(PrintedTime.duration(Locale.of("pt", "BR"), Duration.ofMillis(4600)))
                 .isEqualTo("4,6 s");
+        assertThat(Stream.of(24, 50, 168).map(hours -> PrintedTime.duration(Locale.ENGLISH, Duration.ofHours(hours))))
+                .containsExactly("24 h", "50 h", "7 d");
     }
 
     @Test
