@@ -45,6 +45,8 @@ public record TransientScope(Scope manager, String name) {
 
     private boolean start(List<String> command) throws IOException {
         var words = new ArrayList<>(List.of("systemd-run", "--scope", "--quiet", "--collect", "--unit=" + unit()));
+        // The default is the command line, which would fill the journal with the class path.
+        words.add("--description=The rest of a scheduled run (Jangada)");
         if (manager == Scope.USER) {
             words.add("--user");
         }
