@@ -147,13 +147,17 @@ record ClusterSchedule(Jangada jangada, String cluster) {
                 unitCluster(),
                 executable,
                 arguments,
-                interval.map(every -> "*:0/" + every.toMinutes())
-                        .or(() -> member().map(known -> FleetSchedule.calendar(known, jangada.folders())))
-                        .orElse(schedule.calendar()),
+                interval.map(every -> "*:0/" + every.toMinutes()).orElseGet(this::calendar),
                 interval.isPresent() ? Duration.ZERO : schedule.randomDelay(),
                 schedule.timeout(),
                 needed(settings, executable),
                 scope);
+    }
+
+    /** When the cluster is backed up. The timer starts more often if applications have shorter intervals. */
+    String calendar() {
+        return member().map(known -> FleetSchedule.calendar(known, jangada.folders()))
+                .orElse(jangada.globals().settings().schedule().calendar());
     }
 
     /** The files that must exist before a run can start. */

@@ -109,8 +109,8 @@ final class ScheduleInstallCommand implements Callable<Integer> {
             noteOnce(ScheduleCommandMessage.CRON_MISSES);
             return;
         }
-        CalendarCheck.refusal(order.calendar()).ifPresent(said -> {
-            throw new Problem(ExitCode.USAGE, ScheduleCommandMessage.CALENDAR_REFUSED, order.calendar(), said);
+        CalendarCheck.refusal(schedule.calendar()).ifPresent(said -> {
+            throw new Problem(ExitCode.USAGE, ScheduleCommandMessage.CALENDAR_REFUSED, schedule.calendar(), said);
         });
         schedule.warnings().forEach(terminal::warn);
         UnitFiles units = UnitFiles.of(order);
@@ -145,7 +145,16 @@ final class ScheduleInstallCommand implements Callable<Integer> {
                 && schedule.timer(systemd.get()).isPresent();
         if (!hasPackagedTimer) {
             systemd.get().install(units);
-            terminal.say(ScheduleCommandMessage.INSTALLED, units.timerFile(), order.calendar());
+            one.globals()
+                    .settings()
+                    .timerInterval()
+                    .ifPresentOrElse(
+                            every -> terminal.say(
+                                    ScheduleCommandMessage.INSTALLED_FOR_APPLICATIONS,
+                                    units.timerFile(),
+                                    every,
+                                    schedule.calendar()),
+                            () -> terminal.say(ScheduleCommandMessage.INSTALLED, units.timerFile(), order.calendar()));
         }
         recorder.ifPresent(unit -> {
             systemd.get().install(unit);

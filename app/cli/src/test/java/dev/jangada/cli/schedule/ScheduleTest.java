@@ -17,6 +17,7 @@ import dev.jangada.cli.terminal.Input;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.ControlPlane;
+import dev.jangada.lab.Parts;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.Wait;
 import dev.jangada.repository.Repository;
@@ -246,6 +247,22 @@ class ScheduleTest {
         assertThat(cron.out())
                 .isEqualTo("30 2 * * 1-5 /opt/jangada/bin/jangada --config " + planted.settings()
                         + " --lang en schedule run\n");
+    }
+
+    /** The timer has another calendar then, so systemd never gets this one. */
+    @Test
+    void aWrongCalendarIsRefusedBesideShortIntervals() throws Exception {
+        var _ = Parts.installed("systemd-analyze", "systemd");
+        RepositoryFixture planted = RepositoryFixture.in(folder, """
+                volumes: true
+                applications: [{name: databases, every: 1h}]
+                schedule: {calendar: "*-13-01 04:00"}
+                """);
+
+        CliResult units = schedule(planted, "install", "--dry-run", "--user", "--program", "/opt/jangada/bin/jangada");
+
+        assertThat(units.code()).as(units.out()).isEqualTo(2);
+        assertThat(units.err()).contains("systemd rejects *-13-01 04:00");
     }
 
     @Test
