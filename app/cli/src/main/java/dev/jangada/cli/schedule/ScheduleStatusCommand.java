@@ -100,9 +100,13 @@ final class ScheduleStatusCommand implements Callable<Integer> {
                         .orElseGet(() -> terminal.text(ScheduleCommandMessage.TIMER_NONE)));
         timer.filter(found -> !found.next().isEmpty())
                 .ifPresent(found -> facts.add(ScheduleCommandMessage.NEXT, found.next()));
+        last.nextBackup().ifPresent(time -> facts.add(ScheduleCommandMessage.NEXT_BACKUP, TimeFormat.text(time)));
         recorder.ifPresent(found -> facts.add(
                 ScheduleCommandMessage.RECORDER,
                 terminal.text(ScheduleCommandMessage.TIMER_FACT, found.enabled(), found.active())));
+        last.inProgress()
+                .forEach(part ->
+                        facts.add(ScheduleCommandMessage.IN_PROGRESS, terminal.text(part.text(), part.since())));
         if (copies.isEmpty() || !jangada.globals().settings().schedule().copyOnly()) {
             facts.add(
                     ScheduleCommandMessage.LAST_RUN,

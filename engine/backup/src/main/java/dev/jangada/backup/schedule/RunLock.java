@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,9 @@ public final class RunLock implements AutoCloseable {
     /** Follows the process ID while the lock is held. */
     private static final String HELD = " running";
 
+    /** The start of a process is computed from the boot time, which has whole seconds. */
+    private static final Duration START_TIME_PRECISION = Duration.ofSeconds(2);
+
     private final FileChannel channel;
     private final Optional<Instant> abandonedSince;
 
@@ -37,6 +41,27 @@ public final class RunLock implements AutoCloseable {
     /** When the previous holder took the lock, if it ended without releasing it, as when it was killed or the machine lost power. */
     public Optional<Instant> abandonedSince() {
         return abandonedSince;
+    }
+
+    /**
+     * When another process took the lock that it still holds. It does not try the lock, which would make a run that starts at that
+     * moment skip its work. The holder must not call it: closing any descriptor of a file releases the process's locks on it.
+     */
+    public static Optional<Instant> heldSince(Path file) {
+        try {
+            String content = Files.readString(file, StandardCharsets.US_ASCII);
+            if (!content.matches("[0-9]{1,18}" + HELD)) {
+                return Optional.empty();
+            }
+            Instant taken = Files.getLastModifiedTime(file).toInstant();
+            // After a reboot, a later process can have the same ID.
+            return ProcessHandle.of(Long.parseLong(content.replace(HELD, "")))
+                    .flatMap(process -> process.info().startInstant())
+                    .filter(start -> start.isBefore(taken.plus(START_TIME_PRECISION)))
+                    .map(_ -> taken);
+        } catch (IOException neverTaken) {
+            return Optional.empty();
+        }
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.jangada.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +46,26 @@ class RunLockTest {
             holder.kill();
         }
         RunLock.take(file).close();
+    }
+
+    @Test
+    void onlyALivingHolderIsInProgress(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("production.lock");
+        assertThat(RunLock.heldSince(file)).isEmpty();
+        try (ChildJvm holder = JavaCommand.of(Holder.class).start(file.toString())) {
+            holder.awaitLine(line -> line.startsWith("taken"), Duration.ofSeconds(60));
+            FileTime taken = Files.getLastModifiedTime(file);
+            assertThat(RunLock.heldSince(file)).contains(taken.toInstant());
+
+            Files.setLastModifiedTime(file, FileTime.from(taken.toInstant().minus(Duration.ofDays(1))));
+            assertThat(RunLock.heldSince(file))
+                    .as("a later process with the same ID")
+                    .isEmpty();
+
+            Files.setLastModifiedTime(file, taken);
+            holder.kill();
+        }
+        assertThat(RunLock.heldSince(file)).isEmpty();
     }
 
     /** Takes the right and keeps it until it is killed. */

@@ -38,18 +38,26 @@ final class CalendarRuns {
         this.started = status.path().resolveSibling(status.path().getFileName() + ".started");
     }
 
-    /** Not later than now if it is due. A date in the future comes from a wrong clock, and delays nothing. */
+    /** Not later than now if it is due. */
     Instant nextStart() {
         Instant now = cluster.clock().instant();
-        String calendar = cluster.member()
-                .map(member -> FleetSchedule.calendar(member, cluster.user().folders()))
-                .orElse(cluster.settings().schedule().calendar());
+        return afterLocalRun().or(() -> newestBackup(now).map(this::after)).orElse(now);
+    }
+
+    /** The start that follows the last one on this machine. A date in the future comes from a wrong clock, and delays nothing. */
+    Optional<Instant> afterLocalRun() {
+        Instant now = cluster.clock().instant();
         return Stream.concat(noted().stream(), PartRunner.lastStatus(status).map(RunStatus::begun).stream())
                 .filter(time -> !time.isAfter(now))
                 .max(Comparator.naturalOrder())
-                .or(() -> newestBackup(now))
-                .map(last -> ScheduleSettings.nextStart(calendar, last))
-                .orElse(now);
+                .map(this::after);
+    }
+
+    private Instant after(Instant last) {
+        String calendar = cluster.member()
+                .map(member -> FleetSchedule.calendar(member, cluster.user().folders()))
+                .orElse(cluster.settings().schedule().calendar());
+        return ScheduleSettings.nextStart(calendar, last);
     }
 
     private Optional<Instant> noted() {

@@ -162,6 +162,11 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
         return new Result(parts, backup.copies, backup.status);
     }
 
+    /** When the backup of the cluster is due, if the timer starts more often than that, and this machine has started one before. */
+    public static Optional<Instant> nextBackup(Cluster cluster) {
+        return cluster.settings().timerInterval().flatMap(_ -> new CalendarRuns(cluster).afterLocalRun());
+    }
+
     private Result runApplications(Listener listener) {
         var steps = new ApplicationSteps(cluster);
         if (!steps.mayBeDue()) {
