@@ -62,7 +62,7 @@ final class ScheduleRunCommand implements Callable<Integer> {
         var output = new Output(run, schedule, terminal);
         ScheduledRun.Result result = volumesOf != null || drillOnly || copiesOnly
                 ? run.runRest(new ScheduledRun.Rest(Optional.ofNullable(volumesOf), drillOnly, copiesOnly), output)
-                : backup ? run.runBackup(output) : run.run(output);
+                : backup ? run.runNow(output) : run.run(output);
         return result.exitCode().code();
     }
 
@@ -106,9 +106,11 @@ final class ScheduleRunCommand implements Callable<Integer> {
         @Override
         public void onStillRunning(ScheduledRun.Part part) {
             terminal.warn(
-                    part != ScheduledRun.Part.DRILL
-                            ? ScheduleCommandMessage.VOLUMES_STILL_RUNNING
-                            : ScheduleCommandMessage.DRILL_STILL_RUNNING);
+                    switch (part) {
+                        case DRILL -> ScheduleCommandMessage.DRILL_STILL_RUNNING;
+                        case APPLICATIONS -> ScheduleCommandMessage.APPLICATIONS_STILL_RUNNING;
+                        case BACKUP, VOLUMES, COPIES -> ScheduleCommandMessage.VOLUMES_STILL_RUNNING;
+                    });
         }
 
         @Override

@@ -15,6 +15,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.FleetMember;
 import dev.jangada.operations.fleet.UserFleet;
+import dev.jangada.operations.schedule.ScheduledRun;
 import dev.jangada.operations.setup.FinalStatus;
 import dev.jangada.operations.setup.SetupPlan;
 import dev.jangada.operations.setup.SetupPlanner;
@@ -112,7 +113,9 @@ final class FirstRun {
         // The timer comes first, so that it tries again if the first backup fails or is interrupted.
         boolean hasTimer = timer == Timer.SYSTEMD && installTimer();
         if (hasTimer) {
-            boolean isStored = step(SetupCommandMessage.STEP_BACKUP, "schedule", "run");
+            boolean isStored = step(
+                    SetupCommandMessage.STEP_BACKUP,
+                    ScheduledRun.commandForNow(plan.settings()).toArray(String[]::new));
             // A scheduled run reads only a part of the volume data.
             if (isStored && plan.addedKeys().stream().anyMatch(key -> key.startsWith("volumes"))) {
                 var _ = step(SetupCommandMessage.STEP_VERIFY_VOLUMES, "backup", "verify", "--volumes");

@@ -126,6 +126,30 @@ class ScheduleTest {
     }
 
     @Test
+    void withShortIntervalsTheClusterIsBackedUpWhenItIsDueOrAskedFor(@SmallCluster ControlPlane cluster)
+            throws Exception {
+        RepositoryFixture planted = RepositoryFixture.in(folder, """
+                volumes: {includeNamespaces: [kube-public]}
+                applications: [{name: databases, every: 1h}]
+                schedule: {calendar: "*-02-29 UTC"}
+                """);
+        pointTo(planted, cluster.kubeconfig().toString());
+
+        assertThat(schedule(planted, "run", "--backup").out()).contains("step create");
+
+        JsonNode status =
+                Json.mapper().readTree(schedule(planted, "status", "-o", "json").out());
+        assertThat(status.has("lastApplicationRun"))
+                .as("what is due is done too")
+                .isTrue();
+        assertThat(status.path("nextBackupAt").asText()).endsWith("-02-29T00:00:00Z");
+        assertThat(schedule(planted, "status").out()).contains("next cluster backup");
+        assertThat(schedule(planted, "run").out()).doesNotContain("step create");
+        schedule(planted, "pause", "--for", "1h");
+        assertThat(schedule(planted, "resume").out()).contains("jangada schedule run --backup");
+    }
+
+    @Test
     void aRunCleansUpAChangeLogEvenWithoutRulesForBackups(@SmallCluster ControlPlane cluster) throws Exception {
         RepositoryFixture planted = RepositoryFixture.in(folder, "schedule: {verify: never, prune: never}\n");
         pointTo(planted, cluster.kubeconfig().toString());

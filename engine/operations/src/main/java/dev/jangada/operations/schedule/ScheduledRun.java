@@ -16,6 +16,7 @@ import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.settings.CopySettings;
+import dev.jangada.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
         /** Neither a volume nor the backup of the cluster is due. */
         default void onNothingDue(Instant nextBackup) {}
 
-        /** Offers the backup of the cluster to another process, which calls {@link #runBackup}. Returns whether one has taken it. */
+        /** Offers the backup of the cluster to another process, which calls {@link #runNow}. Returns whether one has taken it. */
         default boolean detachBackup() {
             return false;
         }
@@ -156,15 +157,32 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
         if (listener.detachBackup()) {
             return frequent;
         }
-        Result backup = runBackup(listener);
-        var parts = new HashMap<>(frequent.parts);
-        parts.putAll(backup.parts);
-        return new Result(parts, backup.copies, backup.status);
+        return withBackup(frequent, listener);
+    }
+
+    /** Runs what is due, and the run of the calendar even if it is not. Throws as {@link #run}. */
+    public Result runNow(Listener listener) {
+        // Under systemd this continues a run that has just done the frequent volumes.
+        return systemd.isPresent() || cluster.settings().timerInterval().isEmpty()
+                ? runBackup(listener)
+                : withBackup(runApplications(listener), listener);
+    }
+
+    /** The arguments of {@code jangada} for a run that is sure to back up the cluster. */
+    public static List<String> commandForNow(Settings settings) {
+        return settings.timerInterval().isEmpty() ? List.of("schedule", "run") : List.of("schedule", "run", "--backup");
     }
 
     /** When the backup of the cluster is due, if the timer starts more often than that, and this machine has started one before. */
     public static Optional<Instant> nextBackup(Cluster cluster) {
         return cluster.settings().timerInterval().flatMap(_ -> new CalendarRuns(cluster).afterLocalRun());
+    }
+
+    private Result withBackup(Result frequent, Listener listener) {
+        Result backup = runBackup(listener);
+        var parts = new HashMap<>(frequent.parts);
+        parts.putAll(backup.parts);
+        return new Result(parts, backup.copies, backup.status);
     }
 
     private Result runApplications(Listener listener) {
@@ -180,7 +198,6 @@ public record ScheduledRun(Cluster cluster, Locale locale, Optional<Scope> syste
 
     /** The run of the calendar, whether or not it is due. Throws as {@link #run}. */
     public Result runBackup(Listener listener) {
-
         if (cluster.settings().schedule().copyOnly()) {
             // The status document belongs to the machine that makes the backups.
             Optional<Problem> paused = new PauseSchedule(cluster).whyPaused(Optional.empty());
