@@ -127,11 +127,7 @@ public record MonthReport(
                 .filter(entry -> entry.about().cluster().equals(cluster))
                 .toList();
         var index = new EvidenceIndex(known, TrustedTime.at(now));
-        // The backups of applications are not verified one by one, and are no backups of the cluster.
-        List<Line> lines = lines(
-                cluster,
-                all.stream().filter(backup -> !backup.isOfApplication()).toList(),
-                index);
+        List<Line> lines = lines(cluster, all, index);
         List<Line> ofMonth =
                 lines.stream().filter(line -> isIn(line.time(), begin, until)).toList();
         var upTo = new EvidenceIndex(
@@ -169,8 +165,15 @@ public record MonthReport(
             if (backup.cluster().equals(cluster)) {
                 known.add(backup.id().toString());
                 known.add(backup.original().toString());
-                lines.add(new Line(
-                        backup.id().toString(), backup.time(), backup.complete(), true, evidence.verification(backup)));
+                // The backups of applications are not verified one by one, and are no backups of the cluster.
+                if (!backup.isOfApplication()) {
+                    lines.add(new Line(
+                            backup.id().toString(),
+                            backup.time(),
+                            backup.complete(),
+                            true,
+                            evidence.verification(backup)));
+                }
             }
         }
         Map<String, EvidenceEntry> verifications = new HashMap<>();

@@ -20,6 +20,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -90,7 +91,19 @@ class MonthReportTest {
         assertThat(Backup.latest(List.of(part))).contains(part);
     }
 
-    private static Backup part(String time) {
+    @Test
+    void theBackupOfAnApplicationIsNotListedAsRemovedBecauseItHasEvidence() {
+        backup("2026-11-01T03:00:00Z", true);
+        backups.add(part("2026-11-20T03:00:00Z", Backup.OF_APPLICATION));
+        evidence(Kind.RESTORE, "2026-11-20T04:00:00Z", "2026-11-20T03:00:00Z", Verdict.OK);
+
+        MonthReport report = report(ZoneOffset.UTC, Optional.empty(), LATER);
+
+        assertThat(report.backups()).singleElement().matches(MonthReport.Line::present);
+        assertThat(report.events()).hasSize(1);
+    }
+
+    private static Backup part(String time, String... tags) {
         return new Backup(
                 id("production" + time),
                 new Snapshot(
@@ -100,7 +113,10 @@ class MonthReportTest {
                         List.of("/objects"),
                         "production",
                         "ana",
-                        List.of("jangada", "complete", "jangada-part=0123456789abcdef"),
+                        Stream.concat(
+                                        Stream.of("jangada", "complete", "jangada-part=0123456789abcdef"),
+                                        Stream.of(tags))
+                                .toList(),
                         "jangada"));
     }
 

@@ -223,10 +223,13 @@ public final class CheckRepository {
     }
 
     private Scrub nextVolumeShare() {
-        Optional<Backup> newest = new Backups(repository)
-                .list(cluster.name()).reversed().stream()
-                        .findFirst()
-                        .filter(_ -> repository.nested().isPresent());
+        List<Backup> newestFirst = new Backups(repository).list(cluster.name()).reversed();
+        // The result is recorded for that backup, and the monthly report would take it for one of the cluster.
+        Optional<Backup> newest = newestFirst.stream()
+                .filter(backup -> !backup.isOfApplication())
+                .findFirst()
+                .or(() -> newestFirst.stream().findFirst())
+                .filter(_ -> repository.nested().isPresent());
         return nextShare(
                 VOLUME_SCRUB_FILE,
                 repository.nested().orElse(repository).location(),
