@@ -22,13 +22,17 @@ final class CredentialNames {
     private static final Pattern REFERENCE =
             Pattern.compile("(?i).*(?:name|namespace|ref|path|file|dir|url|mode|seconds|type|policy|enabled)");
 
+    /** Names of rules for credentials, whose values are numbers or durations. */
+    private static final Pattern RULE = Pattern.compile("(?i).*(?:length|timeout|lifetime|ttl|attempts)");
+
     private CredentialNames() {}
 
     /** Whether the name belongs to a credential or something related. */
     static boolean hasWord(String name) {
-        return ANYWHERE.matcher(name).find()
+        boolean isNamed = ANYWHERE.matcher(name).find()
                 || (AT_THE_END.matcher(name).find()
                         && !HARMLESS_KEY.matcher(name).matches());
+        return isNamed && !RULE.matcher(name).matches();
     }
 
     /** Whether the name only refers to a credential. */

@@ -67,6 +67,7 @@ class CredentialMaskTest {
                 "app: 'Bearer $'",
                 "app: \"a=b\\ndb.password=$\"",
                 "app: \"port 1\\nrequirepass $\\n\"",
+                "app: \"password_min_length=8\\npassword=$\"",
                 "app: 'machine h login u password $'",
                 "app: '<server><password>$</password></server>'",
                 "app: \"ALTER USER u PASSWORD '$'\"",
@@ -106,6 +107,8 @@ class CredentialMaskTest {
                 "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: r}, rules: [{resources: [secrets, $]}]}",
                 "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {a: 'the password is expired: see $'}}",
                 "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {a: 'secretName: $'}}",
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {a: 'password_min_length = $'}}",
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {TOKEN_TTL: $}}",
                 "{apiVersion: example.com/v1, kind: Backup, metadata: {name: b}, spec: {credentials: {secretName: $}}}",
                 "{apiVersion: example.com/v1, kind: Backup, metadata: {name: b}, spec: {credentials: {secretRef: {key: $}}}}",
             })
