@@ -228,6 +228,9 @@ final class StatusJson {
             ObjectNode sources = json.putObject("lastGoodMoments");
             new TreeMap<>(missing.lastGood()).forEach((namespace, moment) -> sources.put(namespace, moment.source()));
         }
+        new TreeMap<>(missing.newer())
+                .forEach((namespace, backup) -> json.withObjectProperty("newerBackups")
+                        .put(namespace, backup.id().toString()));
         new TreeMap<>(missing.byKind()).forEach(json.putObject("objects")::put);
         ArrayNode earlier = json.putArray("earlier");
         for (MissingObjects.Earlier held : missing.earlier()) {

@@ -12,7 +12,6 @@ import static dev.jangada.server.html.Html.text;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.ClusterChange;
-import dev.jangada.backup.status.FindingType;
 import dev.jangada.backup.status.NextStep;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.operations.source.SourceName;
@@ -37,7 +36,7 @@ public final class FindingList {
                                 "li",
                                 mark(finding).icon(),
                                 tag("div", Sentences.headed(format.text(finding.sentence()))),
-                                finding.next().map(step -> nextStep(step, finding.type())))));
+                                finding.next().map(FindingList::nextStep))));
     }
 
     /** A problem in the form of a finding, for a page that reads no status. */
@@ -62,12 +61,8 @@ public final class FindingList {
         };
     }
 
-    private static Html nextStep(NextStep step, FindingType type) {
+    private static Html nextStep(NextStep step) {
         return switch (step) {
-            // The page finds the newest state, which may be in a backup that the status has not compared.
-            case NextStep.RestoreNamespaces(String _, List<String> names)
-            when names.size() == 1 && type == FindingType.NAMESPACES_GONE ->
-                nextStep(Section.RESTORE.address().with("namespace", names.getFirst()), FrameMessage.GO_RESTORE);
             case NextStep.RestoreNamespaces(String source, List<String> names) ->
                 nextStep(
                         Section.RESTORE

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -83,6 +84,14 @@ public record DrillHistory(List<EvidenceEntry> drills) {
     public Optional<EvidenceEntry> decidingFor(Backup backup) {
         DrillHistory own = of(backup);
         return own.failures().stream().findFirst().or(own::lastPassed).or(own::last);
+    }
+
+    /** Whether a failed drill speaks against restoring some namespaces. If only workloads have failed, it concerns only theirs. */
+    public static boolean concerns(EvidenceEntry failure, Predicate<String> namespaces) {
+        List<String> workloads = failedWorkloads(failure).toList();
+        return workloads.isEmpty()
+                || failure.userCheck().equals(Optional.of(Evidence.Verdict.FAILED))
+                || workloads.stream().map(workload -> workload.split("/", 2)[0]).anyMatch(namespaces);
     }
 
     /** The newest of some backups from which the data of a workload has started, and has not failed since. */

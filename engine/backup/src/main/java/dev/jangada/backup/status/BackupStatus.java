@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.NewestBackups;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.RecorderHold;
 import dev.jangada.backup.evidence.CopyState;
@@ -37,6 +38,7 @@ import java.util.stream.Collectors;
  * @param damaged snapshot documents that cannot be read, of unknown clusters
  * @param time the time to compare the dates of backups with
  * @param listed how many backups there are, and the newest
+ * @param newest those to restore from
  * @param verifications which of them are verified or damaged
  * @param restores the last restores from them
  * @param recorder the recorded changes, if there are any
@@ -54,6 +56,7 @@ public record BackupStatus(
         List<Id> damaged,
         TrustedTime time,
         ListedBackups listed,
+        NewestBackups newest,
         VerificationStatus verifications,
         RestoreHistory restores,
         Optional<RecorderStatus> recorder,
@@ -83,6 +86,7 @@ public record BackupStatus(
                 List.of(),
                 TrustedTime.at(now),
                 ListedBackups.NONE,
+                NewestBackups.NONE,
                 VerificationStatus.NONE,
                 RestoreHistory.NONE,
                 /* recorder= */ Optional.empty(),
@@ -150,6 +154,7 @@ public record BackupStatus(
                 damaged.stream().sorted(Comparator.comparing(Id::toString)).toList(),
                 time,
                 ListedBackups.of(repository, all, time),
+                NewestBackups.of(time.correctlyDated(all), evidence, known),
                 verifications,
                 RestoreHistory.of(evidence, cluster, all),
                 recorder,

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * What a backup has and the running cluster no longer has. Objects that controllers create and delete are not counted.
  *
  * @param backup the backup that the cluster was compared with
+ * @param newer the namespaces that lack something of a newer backup, with that backup
  * @param deletedNamespaces the namespaces that are gone, sorted
  * @param terminatingNamespaces the namespaces that are being deleted, sorted
  * @param byKind the number of missing objects outside these namespaces, by resource name
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  */
 public record MissingObjects(
         Backup backup,
+        Map<String, Backup> newer,
         List<String> deletedNamespaces,
         List<String> terminatingNamespaces,
         Map<String, Long> byKind,
@@ -57,12 +59,18 @@ public record MissingObjects(
             List.of("persistentvolumeclaims", "customresourcedefinitions.apiextensions.k8s.io");
 
     public MissingObjects {
+        newer = Map.copyOf(newer);
         deletedNamespaces = List.copyOf(deletedNamespaces);
         terminatingNamespaces = List.copyOf(terminatingNamespaces);
         lastGood = Map.copyOf(lastGood);
         byKind = Map.copyOf(byKind);
         byNamespace = Map.copyOf(byNamespace);
         earlier = List.copyOf(earlier);
+    }
+
+    /** The backup that has what is missing of a namespace. */
+    public Backup backupOf(String namespace) {
+        return newer.getOrDefault(namespace, backup);
     }
 
     /** The number of missing objects outside the deleted and terminating namespaces. */

@@ -55,44 +55,57 @@ final class MissingObjectsCheck {
     private final Map<String, LastGoodMoment> lastGood = new HashMap<>();
     private final SortedSet<String> deleted = new TreeSet<>();
     private final SortedSet<String> terminating = new TreeSet<>();
-    private final Map<String, Long> byKind = new HashMap<>();
-    private final Map<String, Long> byNamespace = new HashMap<>();
+    private final Map<String, Backup> newer = new HashMap<>();
+
+    /** The numbers of missing objects by namespace, and then by resource name. */
+    private final Map<String, Map<String, Long>> counts = new HashMap<>();
+
     private @Nullable Problem incomplete;
 
     private final List<MissingObjects.Earlier> earlier = new ArrayList<>();
     private final Optional<RecorderStatus> recorder;
     private final Selection selection;
 
-    /** The names in the cluster. The comparisons with held backups share them, so that each kind is listed once. */
+    /** The names in the cluster. The comparisons with other backups share them, so that each kind is listed once. */
     private final Map<GroupKind, Set<NamespacedName>> liveNames;
 
+    /** Whether each namespace of the cluster is being deleted; shared in the same way, and empty until they are listed. */
+    private final Map<String, Boolean> liveNamespaces;
+
     MissingObjectsCheck(Backup backup, Optional<RecorderStatus> recorder) {
-        this(backup, recorder, Selection.ALL, new ConcurrentHashMap<>());
+        this(backup, recorder, Selection.ALL, new ConcurrentHashMap<>(), new HashMap<>());
     }
 
     private MissingObjectsCheck(
             Backup backup,
             Optional<RecorderStatus> recorder,
             Selection selection,
-            Map<GroupKind, Set<NamespacedName>> liveNames) {
+            Map<GroupKind, Set<NamespacedName>> liveNames,
+            Map<String, Boolean> liveNamespaces) {
         this.backup = backup;
         this.recorder = recorder;
         this.selection = selection;
         this.liveNames = liveNames;
+        this.liveNamespaces = liveNamespaces;
         this.isRecorded = recorder.filter(known -> known.storedUpTo().time().isAfter(backup.time()))
                 .isPresent();
     }
 
-    /**
-     * Compares everything. A kind that cannot be read does not stop the others.
-     *
-     * @param holds the open holds, which name the backups from before earlier deletions
-     */
-    MissingObjects run(Repository repository, BackupSource stored, Api cluster, List<Hold> holds) {
+    /** Compares everything. A kind that cannot be read does not stop the others. */
+    MissingObjects run(Repository repository, BackupSource stored, Api cluster, BackupStatus status) {
+        var backups = new Backups(repository);
         attempt(() -> namespaces(stored, cluster.source()));
+        var others = new HashMap<Backup, List<String>>();
+        attempt(() -> status.newest().byNamespace(backups, gone()).forEach((name, other) -> {
+            if (other.time().isAfter(backup.time())) {
+                others.computeIfAbsent(other, _ -> new ArrayList<>()).add(name);
+            }
+        }));
+        others.forEach((other, names) -> attempt(() -> addNamespaces(backups, other, names, cluster)));
         attempt(() -> findLastGood(repository));
         objects(stored, cluster);
-        holds.stream()
+        others.forEach((other, names) -> attempt(() -> addObjects(compare(backups, other, names, cluster))));
+        status.holds().stream()
                 .filter(hold -> hold.namespace().isPresent() && hold.copy().isPresent())
                 .sorted(Comparator.comparing(Hold::since).reversed())
                 .collect(Collectors.groupingBy(
@@ -100,8 +113,7 @@ final class MissingObjectsCheck {
                 .entrySet()
                 .stream()
                 .limit(MAX_HELD_BACKUPS)
-                .forEach(held ->
-                        attempt(() -> compareHeld(new Backups(repository), held.getKey(), held.getValue(), cluster)));
+                .forEach(held -> attempt(() -> compareHeld(backups, held.getKey(), held.getValue(), cluster)));
         return result();
     }
 
@@ -113,19 +125,64 @@ final class MissingObjectsCheck {
         if (held.flatMap(backups::manifestIfIntact).isEmpty()) {
             return;
         }
-        List<Glob> names = holds.stream()
-                .flatMap(hold -> hold.namespace().stream())
-                .map(Glob::of)
-                .toList();
-        var check = new MissingObjectsCheck(
-                held.get(), recorder, Selection.ALL.withNamespaces(names, List.of()), liveNames);
-        try (BackupSource stored = backups.open(held.get())) {
+        List<String> names =
+                holds.stream().flatMap(hold -> hold.namespace().stream()).toList();
+        MissingObjects missing = compare(backups, held.get(), names, cluster).result();
+        synchronized (this) {
+            earlier.add(new MissingObjects.Earlier(holds, missing));
+        }
+    }
+
+    private MissingObjectsCheck limited(Backup other, List<String> namespaces) {
+        List<Glob> names = namespaces.stream().map(Glob::of).toList();
+        return new MissingObjectsCheck(
+                other, recorder, Selection.ALL.withNamespaces(names, List.of()), liveNames, liveNamespaces);
+    }
+
+    private MissingObjectsCheck compare(Backups backups, Backup other, List<String> namespaces, Api cluster) {
+        MissingObjectsCheck check = limited(other, namespaces);
+        try (BackupSource stored = backups.open(other)) {
             check.namespaces(stored, cluster.source());
             check.objects(stored, cluster);
         }
-        synchronized (this) {
-            earlier.add(new MissingObjects.Earlier(holds, check.result()));
+        return check;
+    }
+
+    /** A deleted namespace comes back from its newest backup. */
+    private void addNamespaces(Backups backups, Backup other, List<String> namespaces, Api cluster) {
+        MissingObjectsCheck check = limited(other, namespaces);
+        try (BackupSource stored = backups.open(other)) {
+            check.namespaces(stored, cluster.source());
         }
+        synchronized (this) {
+            deleted.addAll(check.deleted);
+            terminating.addAll(check.terminating);
+            check.gone().forEach(name -> newer.put(name, other));
+        }
+    }
+
+    /**
+     * The backup that brings back more of a namespace counts. An hourly one that was made after a deletion must not hide it: only full
+     * backups hold what was deleted.
+     */
+    private synchronized void addObjects(MissingObjectsCheck check) {
+        check.counts.forEach((name, kinds) -> {
+            if (sum(kinds) >= sum(counts.getOrDefault(name, Map.of()))) {
+                counts.put(name, kinds);
+                newer.put(name, check.backup);
+            }
+        });
+        Optional.ofNullable(check.incomplete).ifPresent(this::failed);
+    }
+
+    private static long sum(Map<String, Long> kinds) {
+        return kinds.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private synchronized Set<String> gone() {
+        var names = new HashSet<>(deleted);
+        names.addAll(terminating);
+        return names;
     }
 
     private void objects(BackupSource stored, Api cluster) {
@@ -144,8 +201,15 @@ final class MissingObjectsCheck {
     }
 
     private synchronized MissingObjects result() {
+        var byKind = new HashMap<String, Long>();
+        var byNamespace = new HashMap<String, Long>();
+        counts.forEach((name, kinds) -> {
+            byNamespace.put(name, sum(kinds));
+            kinds.forEach((kind, count) -> byKind.merge(kind, count, Long::sum));
+        });
         return new MissingObjects(
                 backup,
+                newer,
                 List.copyOf(deleted),
                 List.copyOf(terminating),
                 byKind,
@@ -173,12 +237,16 @@ final class MissingObjectsCheck {
 
     private void namespaces(BackupSource stored, ObjectSource cluster) {
         stored.kinds().find(NAMESPACE).ifPresent(kind -> {
-            var isTerminating = new HashMap<String, Boolean>();
-            var _ = cluster.read(
-                    kind, selection, live -> isTerminating.put(live.name(), DeletedObjects.isBeingDeleted(live)));
+            if (liveNamespaces.isEmpty()) {
+                // A list that breaks off must not make the rest look deleted.
+                var listed = new HashMap<String, Boolean>();
+                var _ = cluster.read(
+                        kind, Selection.ALL, live -> listed.put(live.name(), DeletedObjects.isBeingDeleted(live)));
+                liveNamespaces.putAll(listed);
+            }
             var _ = stored.read(kind, selection, before -> {
                 if (!DeletedObjects.isLeaving(before)) {
-                    addNamespace(before.name(), isTerminating.get(before.name()));
+                    addNamespace(before.name(), liveNamespaces.get(before.name()));
                 }
             });
         });
@@ -194,14 +262,15 @@ final class MissingObjectsCheck {
 
     /** The change log is read only if a namespace is missing. */
     private void findLastGood(Repository repository) {
-        MissingObjects found = result();
-        var names = new HashSet<>(found.deletedNamespaces());
-        names.addAll(found.terminatingNamespaces());
+        Set<String> names = gone();
         if (isRecorded && !names.isEmpty()) {
             var moments = LastGoodMoment.ofNamespaces(ChangeLog.open(repository, backup.cluster()), backup.time());
             synchronized (this) {
                 lastGood.putAll(moments);
                 lastGood.keySet().retainAll(names);
+                // The namespace was created again, and backed up.
+                newer.forEach((name, other) -> lastGood.computeIfPresent(
+                        name, (_, moment) -> moment.time().isAfter(other.time()) ? moment : null));
             }
         }
     }
@@ -240,7 +309,6 @@ final class MissingObjectsCheck {
     }
 
     private synchronized void add(ResourceKind kind, KubeObject object) {
-        byKind.merge(kind.resourceName(), 1L, Long::sum);
-        byNamespace.merge(object.namespace(), 1L, Long::sum);
+        counts.computeIfAbsent(object.namespace(), _ -> new HashMap<>()).merge(kind.resourceName(), 1L, Long::sum);
     }
 }

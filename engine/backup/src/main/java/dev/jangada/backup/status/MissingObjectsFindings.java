@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.incident.LastGoodMoment;
 import dev.jangada.backup.status.StatusRequest.NextCommand;
@@ -9,9 +10,11 @@ import dev.jangada.problem.Problem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reports what was deleted since the newest backup, or shortly before it. These are notes: the cluster works, and the deletion may be intended. */
@@ -80,7 +83,7 @@ final class MissingObjectsFindings {
      */
     private record Group(List<String> names, String source, Instant time, Object remark) {}
 
-    /** The newest deletions first. Namespaces without a last good moment come last, with the backup. */
+    /** The newest deletions first. Namespaces without a last good moment come last, with their backups. */
     private Stream<Group> bySource(List<String> names) {
         var groups = new ArrayList<Group>();
         var rest = new ArrayList<>(names);
@@ -102,13 +105,13 @@ final class MissingObjectsFindings {
                     LocalizedMessage.of(
                             StatusMessage.LAST_GOOD_MOMENT, moment.timeError().seconds())));
         }
-        if (!rest.isEmpty()) {
-            groups.add(new Group(
-                    rest,
-                    source,
-                    time,
-                    newerStateHint("history", "namespace", rest.getFirst(), "--all", "--from", "backup:@now")));
-        }
+        rest.stream()
+                .collect(Collectors.groupingBy(missing::backupOf, LinkedHashMap::new, Collectors.toList()))
+                .forEach((backup, some) -> groups.add(new Group(
+                        some,
+                        backup.sourceName(),
+                        StatusEvaluator.seconds(backup.time()),
+                        newerStateHint("history", "namespace", some.getFirst(), "--all", "--from", "backup:@now"))));
         return groups.stream();
     }
 
@@ -142,17 +145,23 @@ final class MissingObjectsFindings {
         List<String> kinds = mostFirst(missing.byKind()).stream()
                 .map(kind -> kind + " (" + missing.byKind().get(kind) + ")")
                 .toList();
+        List<Backup> backups = missing.byNamespace().keySet().stream()
+                .map(missing::backupOf)
+                .distinct()
+                .toList();
+        // A comparison has one source, and only the full backup has all namespaces.
+        Backup compared = backups.size() == 1 ? backups.getFirst() : missing.backup();
         return StatusFinding.of(
                         FindingType.OBJECTS_GONE,
                         missing.objects(),
                         StatusEvaluator.some(kinds),
                         namespaces.size(),
                         StatusEvaluator.some(namespaces),
-                        source,
-                        time,
-                        next.line("jangada", "diff", source, "live"),
+                        compared.sourceName(),
+                        StatusEvaluator.seconds(compared.time()),
+                        next.line("jangada", "diff", compared.sourceName(), "live"),
                         newerStateHint("backup", "incidents"))
-                .with(new NextStep.Compare(source));
+                .with(new NextStep.Compare(compared.sourceName()));
     }
 
     private static List<String> mostFirst(Map<String, Long> counts) {

@@ -214,7 +214,7 @@ final class StatusCheck {
                                 .isEmpty())
                 .isPresent();
         Optional<Backup> backup =
-                backups.flatMap(stored -> stored.verifications().usable()).filter(_ -> isComparable);
+                backups.flatMap(stored -> stored.newest().latest()).filter(_ -> isComparable);
         if (backup.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
@@ -223,11 +223,7 @@ final class StatusCheck {
                         timeLeft(),
                         () -> {
                             try (BackupSource stored = new Backups(repository.join()).open(backup.get())) {
-                                return check.run(
-                                        repository.join(),
-                                        stored,
-                                        cluster.join(),
-                                        backups.map(BackupStatus::holds).orElse(List.of()));
+                                return check.run(repository.join(), stored, cluster.join(), backups.orElseThrow());
                             } catch (Problem unreadable) {
                                 return check.stopped(unreadable);
                             }

@@ -1,19 +1,16 @@
 package dev.jangada.operations.source;
 
 import dev.jangada.backup.Backups;
+import dev.jangada.backup.NewestBackups;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.format.BackupManifest;
 import dev.jangada.backup.moment.IntactBase;
 import dev.jangada.backup.moment.Moment;
 import dev.jangada.backup.moment.MomentSource;
 import dev.jangada.backup.read.BackupSource;
-import dev.jangada.backup.verify.LossKind;
-import dev.jangada.backup.verify.OpenDamage;
-import dev.jangada.kube.model.Glob;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.KindContent;
 import dev.jangada.kube.model.ObjectSource;
-import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.storage.EtcdSource;
 import dev.jangada.operations.access.BackupFinder;
 import dev.jangada.operations.access.ClusterAccess;
@@ -22,11 +19,11 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.store.Origin;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -56,12 +53,29 @@ final class BackupSourceOpener {
 
     ObjectSource open(SourceName.StoredBackup name, Role role) {
         return leased((repository, backups) -> atMoment(
-                        backups, name, role, moment -> objects(repository, backups, moment, name.isNewest()))
-                .orElseGet(() -> stored(repository, backups, name)));
+                        backups, name, role, moment -> orNewer(repository, backups, moment, name))
+                .orElseGet(() -> stored(repository, backups, find(backups, name), name)));
     }
 
-    private ObjectSource stored(SharedRepository.Lease repository, Backups backups, SourceName.StoredBackup name) {
-        Backup backup = find(backups, name);
+    /** A backup of some namespaces can be newer than the last recorded moment. */
+    private ObjectSource orNewer(
+            SharedRepository.Lease repository, Backups backups, Moment moment, SourceName.StoredBackup name) {
+        Optional<Backup> newer = name.isNewest()
+                ? ofNamespaces(
+                        backups,
+                        moment.base().backup(),
+                        (backup, _) -> backup.time().isAfter(moment.time()))
+                : Optional.empty();
+        if (newer.isEmpty()) {
+            return objects(repository, backups, moment, name.isNewest());
+        }
+        ObjectSource source = stored(repository, backups, newer.get(), SourceName.StoredBackup.LATEST);
+        moment.close();
+        return source;
+    }
+
+    private ObjectSource stored(
+            SharedRepository.Lease repository, Backups backups, Backup backup, SourceName.StoredBackup name) {
         var origin = new ClusterStateSource.Origin(repository.repository(), backup, name.isNewest());
         OptionalLong revision = name.revision();
         if (revision.isPresent()) {
@@ -155,44 +169,40 @@ final class BackupSourceOpener {
 
     /** The newest objects of some namespaces can be in a backup of only those. */
     private Backup ofSelectedNamespaces(Backups backups, Backup latest) {
-        List<String> namespaces = cluster.overrides().namespaces();
-        List<Backup> newer = NewestData.after(backups, latest).reversed().stream()
-                .filter(Backup::complete)
-                .toList();
-        if (namespaces.isEmpty()) {
-            newer.stream()
-                    .filter(backup -> backup.holds() == Backup.Holds.PART && !backup.isOfApplication())
+        if (cluster.overrides().namespaces().isEmpty()) {
+            NewestData.after(backups, latest).reversed().stream()
+                    .filter(backup ->
+                            backup.complete() && backup.holds() == Backup.Holds.PART && !backup.isOfApplication())
                     .findFirst()
                     .ifPresent(part -> notices.warn(
                             SourceWarning.NEWER_BACKUP_OF_NAMESPACES, latest.sourceName(), part.sourceName()));
-            return latest;
         }
-        var selections = new HashSet<String>();
-        Optional<Backup> found = newer.stream()
-                .filter(backup -> backup.holds() == Backup.Holds.PART && selections.add(backup.part()))
-                .filter(backup -> covers(backups, backup, latest, namespaces))
-                .filter(backup -> !OpenDamage.read(backups.repository()).has(LossKind.BACKUP, backup.id()))
-                .findFirst();
+        // If a drill speaks against the latest backup, the user decides whether to go back.
+        return ofNamespaces(
+                        backups,
+                        latest,
+                        (backup, newest) -> backup.time().isAfter(latest.time())
+                                || (!backup.equals(latest) && newest.latest().equals(Optional.of(latest))))
+                .orElse(latest);
+    }
+
+    /** The newest backup of the namespaces that the user has selected, if it is better than another one of their cluster. Announces it. */
+    private Optional<Backup> ofNamespaces(Backups backups, Backup other, BiPredicate<Backup, NewestBackups> isBetter) {
+        List<String> namespaces = cluster.overrides().namespaces();
+        if (namespaces.isEmpty()) {
+            return Optional.empty();
+        }
+        NewestBackups newest = NewestBackups.read(backups, other.cluster());
+        Optional<Backup> found = NewestBackups.ifReadable(() -> newest.having(backups, namespaces))
+                .flatMap(backup -> backup)
+                .filter(backup -> isBetter.test(backup, newest));
         found.ifPresent(backup -> notices.announce(new Problem(
                 ExitCode.DONE,
                 SourceMessage.LATEST_OF_NAMESPACES,
                 String.join(", ", namespaces),
                 backup.sourceName(),
                 backup.time())));
-        return found.orElse(latest);
-    }
-
-    private static boolean covers(Backups backups, Backup backup, Backup latest, List<String> namespaces) {
-        try {
-            Selection whole = backups.manifest(latest).selection();
-            Selection has = backups.manifest(backup).selection();
-            return has.withNamespaces(List.of(), List.of()).equals(whole.withNamespaces(List.of(), List.of()))
-                    && namespaces.stream()
-                            .allMatch(namespace -> Glob.of(namespace).isLiteral() && has.wantsNamespace(namespace));
-        } catch (Problem damaged) {
-            // It is no alternative, and must not keep the user from the intact backup.
-            return false;
-        }
+        return found;
     }
 
     private void warnIfPartial(Backup backup) {

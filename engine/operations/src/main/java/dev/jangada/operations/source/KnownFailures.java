@@ -1,8 +1,8 @@
 package dev.jangada.operations.source;
 
 import dev.jangada.backup.Backups;
+import dev.jangada.backup.NewestBackups;
 import dev.jangada.backup.evidence.DrillHistory;
-import dev.jangada.backup.evidence.Evidence;
 import dev.jangada.backup.evidence.EvidenceEntry;
 import dev.jangada.backup.evidence.EvidenceIndex;
 import dev.jangada.backup.evidence.EvidenceStore;
@@ -84,18 +84,11 @@ public final class KnownFailures {
                     backup.sourceName(),
                     drill.id().brief(),
                     lastPassed());
-            if (!isChosen && concerns(drill, isRestored)) {
+            if (!isChosen && DrillHistory.concerns(drill, isRestored)) {
                 throw refusal(name, warning);
             }
             return warning;
         });
-    }
-
-    private static boolean concerns(EvidenceEntry failure, Predicate<String> isRestored) {
-        List<String> workloads = DrillHistory.failedWorkloads(failure).toList();
-        return workloads.isEmpty()
-                || failure.userCheck().equals(Optional.of(Evidence.Verdict.FAILED))
-                || workloads.stream().map(KnownFailures::namespace).anyMatch(isRestored);
     }
 
     private Problem refusal(SourceName name, Problem reason) {
@@ -111,6 +104,14 @@ public final class KnownFailures {
                         .toList())
                 .map(good -> LocalizedMessage.of(
                         SourceMessage.LAST_PASSED, good.time().truncatedTo(ChronoUnit.SECONDS), good.sourceName()))
+                .or(() -> NewestBackups.read(backups, backup.cluster())
+                        .latest()
+                        .filter(other ->
+                                !other.equals(backup) && drills.failureOf(other).isEmpty())
+                        .map(other -> LocalizedMessage.of(
+                                SourceMessage.NEWEST_NOT_FAILED,
+                                other.time().truncatedTo(ChronoUnit.SECONDS),
+                                other.sourceName())))
                 .orElseGet(() -> LocalizedMessage.of(SourceMessage.NONE_PASSED));
     }
 

@@ -41,6 +41,7 @@ class MassDeletionTest {
                 new Snapshot(Instant.EPOCH, id, Optional.empty(), List.of(), "production", "ana", List.of(), "test");
         return new MissingObjects(
                 new Backup(id, snapshot),
+                Map.of(),
                 namespaces,
                 List.of(),
                 objects,

@@ -1,5 +1,6 @@
 package dev.jangada.operations.repository.contents;
 
+import dev.jangada.backup.NewestBackups;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.incident.Incident;
 import dev.jangada.backup.protection.Layer;
@@ -79,7 +80,7 @@ public record NamespaceProtection(
     /** The names of the namespaces in a running cluster; empty if they cannot be listed, which the status reports. */
     public static Optional<Set<String>> namesIn(Supplier<ObjectSource> cluster) {
         try (ObjectSource live = cluster.get()) {
-            return Optional.of(NewestStates.names(live, _ -> true));
+            return Optional.of(NewestBackups.namespacesIn(live, _ -> true));
         } catch (Problem down) {
             return Optional.empty();
         }
@@ -123,7 +124,7 @@ public record NamespaceProtection(
                                 .flatMap(open -> open.summary().source(one.lastGood()))
                                 .map(source -> new Stored(source, one.started())))
                         .or(() -> missing.filter(found -> found.byNamespace().containsKey(name))
-                                .map(found -> Stored.of(found.backup())))
+                                .map(found -> Stored.of(found.backupOf(name))))
                         .or(() -> held.filter(_ -> missing.filter(found -> isWholeAgain(name, found))
                                 .isEmpty()));
         return new NamespaceProtection(

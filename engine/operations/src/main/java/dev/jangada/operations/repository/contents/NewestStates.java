@@ -1,15 +1,14 @@
 package dev.jangada.operations.repository.contents;
 
+import static dev.jangada.backup.NewestBackups.ifReadable;
+
+import dev.jangada.backup.Backups;
+import dev.jangada.backup.NewestBackups;
 import dev.jangada.backup.changes.ChangeLog;
 import dev.jangada.backup.changes.Point;
-import dev.jangada.backup.evidence.DrillHistory;
 import dev.jangada.backup.format.Backup;
-import dev.jangada.backup.format.UidTag;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.incident.LastGoodMoment;
-import dev.jangada.backup.read.DeletedObjects;
-import dev.jangada.kube.model.GroupKind;
-import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.problem.Problem;
@@ -22,24 +21,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * The newest stored state of a cluster and of each namespace, whether a full backup, a backup of some namespaces or the recorded changes
- * have it. Backups that are damaged, misdated or of another cluster never count.
+ * have it. {@link NewestBackups} decides which backups count.
  */
 public final class NewestStates {
-
-    /** Each costs several requests. */
-    private static final int MAX_PARTS_READ = 50;
-
-    private static final GroupKind NAMESPACE = new GroupKind("", "Namespace");
-    private static final System.Logger LOGGER = System.getLogger(NewestStates.class.getName());
 
     /** A backup, or a recorded moment as {@code backup:ID@REVISION}. */
     public record Stored(String source, Instant time) {
@@ -72,6 +63,8 @@ public final class NewestStates {
     private final BackupListing listing;
     private final String cluster;
 
+    private final NewestBackups backups;
+
     /** Oldest first. */
     private final List<Backup> usable;
 
@@ -83,22 +76,12 @@ public final class NewestStates {
         this.repository = repository;
         this.cluster = cluster;
         this.listing = repository.list(Optional.of(cluster));
-        this.usable = usable(listing);
+        this.backups = NewestBackups.of(
+                listing.time().correctlyDated(listing.backups()), listing.evidence(), listing.damage());
+        this.usable = backups.usable();
         this.bases =
                 usable.stream().filter(Backup::hasAllObjects).map(Backup::id).collect(Collectors.toSet());
         this.log = ifReadable(() -> repository.changes(cluster));
-    }
-
-    /** A backup that has failed its drill is still better than none. */
-    private static List<Backup> usable(BackupListing listing) {
-        List<Backup> intact = UidTag.withoutOtherClusters(listing.time().correctlyDated(listing.backups())).stream()
-                .filter(backup -> backup.complete() && !listing.evidence().isDamaged(backup))
-                .toList();
-        DrillHistory drills = DrillHistory.of(listing.evidence());
-        List<Backup> passed = intact.stream()
-                .filter(backup -> drills.failureOf(backup).isEmpty())
-                .toList();
-        return passed.stream().anyMatch(Backup::hasAllObjects) ? passed : intact;
     }
 
     /** The last recorded moment, if a usable backup leads to it. */
@@ -123,7 +106,7 @@ public final class NewestStates {
      * @throws Problem if the newest full backup cannot be read
      */
     public Namespaces namespaces(Function<String, ObjectSource> openMoment) {
-        Optional<Backup> latest = Backup.latest(usable).filter(Backup::hasAllObjects);
+        Optional<Backup> latest = backups.latest().filter(Backup::hasAllObjects);
         Instant since = latest.map(Backup::time).orElse(Instant.EPOCH);
         var newest = new HashMap<String, Stored>();
         var current = new HashSet<String>();
@@ -144,54 +127,18 @@ public final class NewestStates {
                     return end;
                 }));
         Instant end = recorded.map(Stored::time).orElse(since);
-        ofParts(since, covered, newest.keySet()).forEach((name, part) -> {
-            keepNewer(newest, name, part);
-            if (part.time().isAfter(end) || !covered.wantsNamespace(name)) {
-                current.add(name);
-            }
-        });
+        backups.byNamespace(new Backups(repository.repository()), newest.keySet())
+                .forEach((name, part) -> {
+                    keepNewer(newest, name, Stored.of(part));
+                    if (part.time().isAfter(end) || !covered.wantsNamespace(name)) {
+                        current.add(name);
+                    }
+                });
         Map<String, Stored> held = held();
         held.forEach((name, copy) -> keepNewer(newest, name, copy));
         // Without the last recorded moment, any namespace may have been deleted since its backup.
         useLastGoodMoments(newest, recorded.isPresent() ? current : Set.of());
         return new Namespaces(latest.map(Stored::of), recorded, covered, newest, current, held);
-    }
-
-    /** What backups of some namespaces have that the newest full backup lacks: later states, and namespaces outside its selection. */
-    private Map<String, Stored> ofParts(Instant since, Selection covered, Set<String> known) {
-        var found = new HashMap<String, Stored>();
-        var settled = new HashSet<String>();
-        int read = 0;
-        for (Backup part : usable.reversed()) {
-            boolean isNewer = part.time().isAfter(since);
-            if (part.holds() != Backup.Holds.PART || (!isNewer && covered.isAll()) || settled.contains(part.part())) {
-                continue;
-            }
-            if (++read > MAX_PARTS_READ) {
-                break;
-            }
-            ifReadable(() -> repository.manifest(part).selection()).ifPresent(has -> {
-                boolean isWhole = hasWholeNamespaces(has, covered);
-                Set<String> names = isWhole ? ifReadable(() -> namesIn(part)).orElse(Set.of()) : Set.of();
-                names.stream()
-                        .filter(name -> isNewer || !covered.wantsNamespace(name))
-                        .forEach(name -> found.putIfAbsent(name, Stored.of(part)));
-                // An older backup with the same selection only matters for a namespace that this one lacks.
-                if (!isWhole
-                        || (!names.isEmpty()
-                                && known.stream().filter(has::wantsNamespace).allMatch(found::containsKey))) {
-                    settled.add(part.part());
-                }
-            });
-        }
-        return found;
-    }
-
-    /** Whether a selection leaves out no more of its namespaces than the full backups do. */
-    private static boolean hasWholeNamespaces(Selection part, Selection covered) {
-        Selection inside = part.withNamespaces(List.of(), List.of()).withClusterScoped(true);
-        return inside.isAll()
-                || inside.equals(covered.withNamespaces(List.of(), List.of()).withClusterScoped(true));
     }
 
     /** If the held backup is damaged, the one before it takes its place. */
@@ -235,32 +182,9 @@ public final class NewestStates {
         return names(() -> repository.objects(backup));
     }
 
-    /** One that is being deleted has lost objects already. */
     private static Set<String> names(Supplier<ObjectSource> open) {
         try (ObjectSource source = open.get()) {
-            return names(source, namespace -> !DeletedObjects.isBeingDeleted(namespace));
-        }
-    }
-
-    static Set<String> names(ObjectSource source, Predicate<KubeObject> wanted) {
-        Set<String> names = ConcurrentHashMap.newKeySet();
-        source.kinds().find(NAMESPACE).ifPresent(kind -> {
-            var _ = source.read(kind, Selection.ALL, namespace -> {
-                if (wanted.test(namespace)) {
-                    names.add(namespace.name());
-                }
-            });
-        });
-        return names;
-    }
-
-    /** Damage must not hide an older state that can be restored. The status and verifications report it. */
-    private static <T> Optional<T> ifReadable(Supplier<T> reader) {
-        try {
-            return Optional.of(reader.get());
-        } catch (Problem unreadable) {
-            LOGGER.log(System.Logger.Level.DEBUG, "an older state is used", unreadable);
-            return Optional.empty();
+            return NewestBackups.namespacesIn(source);
         }
     }
 }

@@ -37,7 +37,7 @@ class NamespaceProtectionTest {
                 id,
                 new Snapshot(Instant.EPOCH, id, Optional.empty(), List.of(), "production", "ana", List.of(), "test"));
         var missing = new MissingObjects(
-                backup, List.of(), List.of(), lost, lost, false, Map.of(), Optional.empty(), List.of());
+                backup, Map.of(), List.of(), List.of(), lost, lost, false, Map.of(), Optional.empty(), List.of());
         List<StatusFinding> findings = Stream.of(found)
                 .map(type -> StatusFinding.saying(type, new Problem(ExitCode.DONE, BrowseMessage.FLAW_GAPS)))
                 .toList();
