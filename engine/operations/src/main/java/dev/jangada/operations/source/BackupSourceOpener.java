@@ -53,8 +53,35 @@ final class BackupSourceOpener {
 
     ObjectSource open(SourceName.StoredBackup name, Role role) {
         return leased((repository, backups) -> atMoment(
-                        backups, name, role, moment -> orNewer(repository, backups, moment, name))
+                        backups,
+                        withAllObjects(backups, name),
+                        role,
+                        moment -> orNewer(repository, backups, moment, name))
                 .orElseGet(() -> stored(repository, backups, find(backups, name), name)));
+    }
+
+    /** The newest etcd snapshot can belong to a backup of some namespaces, which says nothing about the objects of the others. */
+    private SourceName.StoredBackup withAllObjects(Backups backups, SourceName.StoredBackup name) {
+        if (name.at().isEmpty() || !name.isNewest()) {
+            return name;
+        }
+        NewestBackups newest = finder.clusterIn(backups)
+                .map(whose -> NewestBackups.read(backups, whose))
+                .orElse(NewestBackups.NONE);
+        List<Backup> bases =
+                newest.intact().reversed().stream().filter(Backup::withEtcd).toList();
+        List<String> namespaces = cluster.overrides().namespaces();
+        if (bases.isEmpty()
+                || bases.getFirst().hasAllObjects()
+                || (!namespaces.isEmpty()
+                        && newest.having(backups, namespaces).equals(Optional.of(bases.getFirst())))) {
+            return name;
+        }
+        return bases.stream()
+                .filter(Backup::hasAllObjects)
+                .findFirst()
+                .map(full -> new SourceName.StoredBackup(full.id().brief(), name.at()))
+                .orElse(name);
     }
 
     /** A backup of some namespaces can be newer than the last recorded moment. */
@@ -146,7 +173,7 @@ final class BackupSourceOpener {
         return leased((repository, backups) -> {
             Optional<ChangeHistory> history = atMoment(
                     backups,
-                    name,
+                    withAllObjects(backups, name),
                     Role.ANY,
                     moment -> new ChangeHistory(
                             backups,
