@@ -73,6 +73,7 @@ final class IncidentDetector {
     private void accept(ObjectName object, Change change) {
         if (change.version() == 1) {
             written.created(object);
+            own.created(object);
             losses.created(object, change.time());
             open.forEach(draft -> draft.created(object, change.time()));
             past.forEach(draft -> draft.created(object, change.time()));
@@ -82,7 +83,10 @@ final class IncidentDetector {
             if (change.deleted()
                     && written.suspect(object.itsNamespace(), change.time()).isPresent()
                     && containing(object).isEmpty()) {
-                containerMarked(deletion(object.itsNamespace(), change, Known.NOTHING));
+                Deletion namespace = deletion(object.itsNamespace(), change, Known.NOTHING);
+                if (!own.includes(namespace)) {
+                    containerMarked(namespace);
+                }
             }
         } else if (RoutineObjects.isRoutine(object) || exclusions.excludesKindOf(object)) {
             if (change.deleted()) {

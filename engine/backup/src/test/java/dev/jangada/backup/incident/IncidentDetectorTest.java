@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.jangada.kube.model.Glob;
+import dev.jangada.restore.apply.DeletionNotices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -118,6 +119,36 @@ class IncidentDetectorTest {
         assertThat(commands()).containsExactly("-n operator,shop --include-cluster-resources");
         assertThat(reported.getFirst().lastGoodRevision()).isEqualTo(good);
         assertThat(reported.getFirst().deletedCrds()).containsExactly("widgets.example.com");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNamespaceThatARestoreDeletesIsNoIncidentButOthersAndItsSuccessorAre(boolean isEncrypted) {
+        String notice = "leases/copy/" + DeletionNotices.NAMESPACE_NAME;
+        etcd.create("leases/shop/" + DeletionNotices.NAME, "");
+        etcd.create(notice, "");
+        for (String name : List.of("copy", "shop")) {
+            if (isEncrypted) {
+                etcd.putEncrypted("namespaces/" + name);
+            } else {
+                etcd.mark("namespaces/" + name);
+            }
+            etcd.delete(notice);
+            etcd.delete("configmaps/" + name + "/kube-root-ca.crt");
+            etcd.delete("serviceaccounts/" + name + "/default");
+            etcd.delete("pods/" + name + "/terminating");
+            etcd.delete("namespaces/" + name);
+        }
+        etcd.pass(100);
+        etcd.create("namespaces/copy", "");
+        etcd.mark("namespaces/copy");
+        etcd.delete("pods/copy/web");
+        etcd.delete("namespaces/copy");
+        etcd.pass(100);
+
+        assertThat(ended)
+                .map(incident -> String.join(",", incident.deletedNamespaces()))
+                .containsExactly("shop", "copy");
     }
 
     @ParameterizedTest

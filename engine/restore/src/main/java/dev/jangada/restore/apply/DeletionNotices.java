@@ -9,6 +9,7 @@ import dev.jangada.restore.target.Requests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -23,6 +24,9 @@ public final class DeletionNotices {
     /** The name of the Lease for cluster-scoped objects, which is in {@code kube-system}. */
     public static final String CLUSTER_NAME = "jangada-restore-cluster";
 
+    /** The name of the Lease in an empty namespace that is deleted itself. */
+    public static final String NAMESPACE_NAME = "jangada-restore-namespace";
+
     /** How long a Lease counts. A killed restore leaves it behind. */
     public static final Duration LEASE_VALIDITY = Duration.ofMinutes(5);
 
@@ -30,6 +34,7 @@ public final class DeletionNotices {
 
     private final Requests requests;
     private final Map<String, Instant> created = new ConcurrentHashMap<>();
+    private final Set<String> deletedNamespaces = ConcurrentHashMap.newKeySet();
 
     DeletionNotices(Requests requests) {
         this.requests = requests;
@@ -42,19 +47,28 @@ public final class DeletionNotices {
             if (last != null && now.isBefore(last.plus(LEASE_VALIDITY.dividedBy(2)))) {
                 return last;
             }
-            // The recorder does not read the updates of Leases.
-            withdraw(namespace);
-            ObjectNode lease =
-                    Json.object().put("apiVersion", "coordination.k8s.io/v1").put("kind", "Lease");
-            lease.putObject("metadata").put("name", name(namespace));
-            send(ApiRequest.of("POST", collection(namespace) + Requests.QUERY, ApiClient.JSON, Json.bytes(lease)));
+            create(namespace, name(namespace));
             return now;
         });
     }
 
-    private void withdraw(String namespace) {
-        send(ApiRequest.of(
-                "DELETE", collection(namespace) + "/" + name(namespace), ApiClient.JSON, Json.bytes(Json.object())));
+    /** Announces the deletion of a namespace, which the other Leases never cover. */
+    void announceDeletionOf(String namespace) {
+        deletedNamespaces.add(namespace);
+        create(namespace, NAMESPACE_NAME);
+    }
+
+    private void create(String namespace, String name) {
+        // The recorder does not read the updates of Leases.
+        withdraw(namespace, name);
+        ObjectNode lease =
+                Json.object().put("apiVersion", "coordination.k8s.io/v1").put("kind", "Lease");
+        lease.putObject("metadata").put("name", name);
+        send(ApiRequest.of("POST", collection(namespace) + Requests.QUERY, ApiClient.JSON, Json.bytes(lease)));
+    }
+
+    private void withdraw(String namespace, String name) {
+        send(ApiRequest.of("DELETE", collection(namespace) + "/" + name, ApiClient.JSON, Json.bytes(Json.object())));
     }
 
     private static String name(String namespace) {
@@ -76,6 +90,7 @@ public final class DeletionNotices {
 
     /** Removes the Leases. */
     void end() {
-        created.keySet().forEach(this::withdraw);
+        created.keySet().forEach(namespace -> withdraw(namespace, name(namespace)));
+        deletedNamespaces.forEach(namespace -> withdraw(namespace, NAMESPACE_NAME));
     }
 }

@@ -125,7 +125,11 @@ final class ObjectDeleter {
     }
 
     private boolean delete(PlanEntry entry, KubeObject planned, String propagation) throws ApiStatusException {
-        notices.announce(entry.namespace());
+        if (planned.groupKind().equals(RestoredKinds.NAMESPACE)) {
+            notices.announceDeletionOf(entry.name());
+        } else {
+            notices.announce(entry.namespace());
+        }
         KubeObject live = planned;
         for (int attempt = 1; ; attempt++) {
             try {
