@@ -115,7 +115,9 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
     }
 
     private String[] words(String... words) {
-        return Stream.concat(Stream.of(words), Stream.of("--config", settings().toString(), "--lang", "en"))
+        Stream<String> language = List.of(words).contains("--lang") ? Stream.of() : Stream.of("--lang", "en");
+        return Stream.of(Stream.of(words), Stream.of("--config", settings().toString()), language)
+                .flatMap(some -> some)
                 .toArray(String[]::new);
     }
 

@@ -11,6 +11,8 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
 /** The web pages of {@code jangada serve}, in this process, and a person who is signed in. */
@@ -55,6 +57,16 @@ public final class RunningPages implements AutoCloseable {
     /** The value of the chosen radio button of a page. */
     public String chosen(String path) {
         return html(address + path).replaceFirst("(?s).*?type=\"radio\"[^>]* value=\"([^\"]*)\" checked.*", "$1");
+    }
+
+    /** The markup of a page, as soon as all its parts are known. */
+    public String markup(String path) {
+        var page = new AtomicReference<>("");
+        Wait.until(
+                TIMEOUT,
+                () -> !page.updateAndGet(_ -> html(address + path)).contains("data-live"),
+                () -> new IllegalStateException("not finished: " + page.get()));
+        return Objects.requireNonNull(page.get());
     }
 
     /**

@@ -171,6 +171,36 @@ public record StoredVolumes(BackupFixture fixture, Selection selection, Excluded
         }
     }
 
+    /** Stores the run of a backup that exists, for volumes with intervals of their own. Those that are not due keep their newest backup. */
+    public void addRun(String id, List<VolumeRun.Interval> intervals) {
+        try (Repository repository = open()) {
+            Backup backup = new Backups(repository).find(id, Optional.empty());
+            var store = new VolumeStore(repository);
+            Origin origin = Origin.of(backup, TOOL);
+            Instant started = intervals.stream()
+                    .flatMap(each -> each.newest().stream())
+                    .max(Instant::compareTo)
+                    .orElseThrow();
+            List<VolumeRun.Stored> due = intervals.stream()
+                    .filter(each -> each.newest().equals(Optional.of(started)))
+                    .map(each -> write(store, origin, each.name(), started, List.of(), false))
+                    .toList();
+            store.runs()
+                    .add(new VolumeRun(
+                            origin,
+                            started,
+                            started.plus(READING),
+                            false,
+                            due,
+                            List.of(),
+                            List.of(),
+                            Optional.empty(),
+                            List.of(),
+                            Optional.empty(),
+                            intervals));
+        }
+    }
+
     /** Stores a drill in which a workload has not started from a backup. */
     public void failDrill(String id, String workload) {
         try (Repository repository = open()) {
