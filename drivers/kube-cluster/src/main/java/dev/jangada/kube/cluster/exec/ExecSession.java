@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ public final class ExecSession extends InputStream {
     private final String program;
     private final byte[] scratch = new byte[16 << 10];
     private byte[] errors = new byte[0];
+    private Consumer<byte[]> errorListener = _ -> {};
     private Duration timeout = Duration.ZERO;
     private boolean inOutput;
     private @Nullable JsonNode status;
@@ -57,6 +59,11 @@ public final class ExecSession extends InputStream {
     public void expireIn(Duration time) {
         timeout = time;
         socket.expireIn(time);
+    }
+
+    /** Passes on all of standard error, as the reads of standard output come across it. */
+    public void onErrors(Consumer<byte[]> listener) {
+        errorListener = listener;
     }
 
     @Override
@@ -128,7 +135,9 @@ public final class ExecSession extends InputStream {
         var json = new ByteArrayOutputStream();
         for (int count; !inOutput && (count = socket.read(scratch, 0, scratch.length)) >= 0; ) {
             if (channel == STDERR) {
-                addErrors(Arrays.copyOf(scratch, count));
+                byte[] more = Arrays.copyOf(scratch, count);
+                addErrors(more);
+                errorListener.accept(more);
             } else if (channel == STATUS && json.size() < MAX_STATUS_BYTES) {
                 json.write(scratch, 0, count);
             }
