@@ -26,6 +26,29 @@ public record DatabaseScript(String name) {
 
     /** The command line for the action {@code drill}. */
     public List<String> drill(List<String> arguments) {
-        return command(Stream.concat(Stream.of("drill"), arguments.stream()).toArray(String[]::new));
+        return with(arguments, "drill");
+    }
+
+    /**
+     * The command line that succeeds when a restored server accepts connections.
+     *
+     * @param expected as in {@link CheckedServer#checkCommand}
+     */
+    public List<String> login(List<String> expected) {
+        return with(expected, "login");
+    }
+
+    /**
+     * The command line that runs a program with the administrator's login.
+     *
+     * @param program with its arguments; empty for the usual client
+     * @param isTyped whether a person types its input
+     */
+    public List<String> client(List<String> program, boolean isTyped) {
+        return with(program, "client", isTyped ? "typed" : "piped");
+    }
+
+    private List<String> with(List<String> last, String... first) {
+        return command(Stream.concat(Stream.of(first), last.stream()).toArray(String[]::new));
     }
 }

@@ -50,7 +50,7 @@ public sealed interface DatabaseServer extends CheckedServer permits Postgresql,
 
     /**
      * Has these actions: {@code dump}; {@code check}, whether a dump could be loaded now; {@code load BYTES OPTIONS}; and for drills,
-     * {@code start} and {@code drill}.
+     * {@code start} and {@code drill}; for a copy beside production, {@code login} and {@code client}.
      */
     DatabaseScript script();
 

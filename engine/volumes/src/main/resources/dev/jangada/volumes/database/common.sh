@@ -3,6 +3,8 @@
 # has. Passwords are never arguments. See docs/design/pause.md. Arguments: ACTION [ARGUMENT...]
 # The action "start DIRECTORY WORD..." starts the server by itself for a drill, with its socket in $JANGADA_SOCKETS and without passwords.
 # Of the words of the original command, it takes those that are needed to read the files.
+# The action "login EXPECTED..." succeeds when the restored server accepts connections. The action "client typed|piped [PROGRAM ARGUMENT...]"
+# runs a program with that login, by default the usual client. That one ends at the first error, unless a person types its input.
 set -u
 
 # refuse CODE DETAIL   Nothing was changed. Refusal.java defines the codes, and words them.

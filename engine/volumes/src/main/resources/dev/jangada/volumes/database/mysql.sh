@@ -19,8 +19,25 @@ log_in_to_mysql() {
   refuse "$LOGIN_DENIED" "$answer"
 }
 
+# The arguments are the data directories in the backup.
+log_in_to_restored() {
+  # The server may have its socket from an argument, which the client does not know.
+  socket=${MYSQL_UNIX_PORT:-$(sed -n '/mysqlx/d; s|.* 00010000 .* \(/.*\)|\1|p' /proc/net/unix | head -n 1)}
+  [ -z "$socket" ] || export MYSQL_UNIX_PORT="$socket"
+  log_in_to_mysql
+  directory=$(echo 'SELECT @@datadir' | ask_mysql) || exit
+  require_directory "$directory" "$@"
+}
+
 ask_mysql() {
-  "$client" ${JANGADA_SOCKETS:+--no-defaults "--socket=$JANGADA_SOCKETS/mysql.sock"} -u root --batch --raw --skip-column-names
+  as_root "$client" --batch --raw --skip-column-names
+}
+
+# Runs one of the server's clients.
+as_root() {
+  tool=$1
+  shift
+  "$tool" ${JANGADA_SOCKETS:+--no-defaults "--socket=$JANGADA_SOCKETS/mysql.sock"} -u root "$@"
 }
 
 # A row can be longer in a dump than the server's max_allowed_packet; $1 is what this dump needs. A session keeps the limit with which
@@ -92,15 +109,27 @@ case $1 in
       --skip-networking --skip-grant-tables --skip-log-error --loose-wsrep-provider=none --loose-wsrep-on=OFF --loose-skip-slave-start \
       --loose-skip-replica-start --loose-group-replication-start-on-boot=OFF --loose-persisted-globals-load=OFF --loose-mysqlx=OFF
     ;;
-  drill)
-    # Further arguments are the data directories in the backup.
+  login)
     shift
-    # The server may have its socket from an argument, which the client does not know.
-    socket=${MYSQL_UNIX_PORT:-$(sed -n '/mysqlx/d; s|.* 00010000 .* \(/.*\)|\1|p' /proc/net/unix | head -n 1)}
-    [ -z "$socket" ] || export MYSQL_UNIX_PORT="$socket"
-    log_in_to_mysql
-    directory=$(echo 'SELECT @@datadir' | ask_mysql) || exit
-    require_directory "$directory" "$@"
+    log_in_to_restored "$@"
+    ;;
+  client)
+    input=$2
+    shift 2
+    [ -z "${JANGADA_SOCKETS-}" ] || export MYSQL_UNIX_PORT="$JANGADA_SOCKETS/mysql.sock"
+    log_in_to_restored
+    case $#:$input in
+      0:typed) set -- "$client" --unbuffered --table --force ;;
+      0:*) set -- "$client" --unbuffered ;;
+    esac
+    case ${1##*/} in
+      mysql* | mariadb*) as_root "$@" ;;
+      *) exec "$@" ;;
+    esac
+    ;;
+  drill)
+    shift
+    log_in_to_restored "$@"
     statements=$(ask_mysql <<'END'
 SELECT CONCAT('CHECK TABLE ', name, '; SELECT COUNT(*) FROM ', name, ';')
 FROM (SELECT CONCAT('`', REPLACE(table_schema, '`', '``'), '`.`', REPLACE(table_name, '`', '``'), '`') AS name FROM information_schema.tables

@@ -36,6 +36,13 @@ log_in_to_postgres() {
   esac
 }
 
+# The arguments are the system identifiers in the backup.
+log_in_to_restored() {
+  log_in_to_postgres
+  identity=$(ask_postgres 'SELECT system_identifier FROM pg_control_system()') || exit
+  case " ${*:-$identity} " in *" $identity "*) ;; *) exit "$OTHER_DATABASE" ;; esac
+}
+
 # The role that logs in can neither be dropped nor created again, and needs its password for the next database.
 # A template database, as PostGIS has one, cannot be dropped either. Every other error ends the load.
 # shellcheck disable=SC2016,SC2317,SC2329 # The dollar signs are SQL's quotes. load calls it.
@@ -144,13 +151,25 @@ check)
       -c wal_level=logical -c max_replication_slots=1000 -c max_prepared_transactions="${prepared:-100}" \
       -c logging_collector=off -c log_destination=stderr -c lc_messages=C -c fsync=off ${libraries:+-c "shared_preload_libraries=$libraries"}
     ;;
-  drill)
-    # Further arguments are the system identifiers in the backup.
+  login)
     shift
+    log_in_to_restored "$@"
+    ;;
+  client)
+    input=$2
+    shift 2
     log_in_to_postgres
+    database=$(first_of PGDATABASE POSTGRES_DB POSTGRESQL_DATABASE POSTGRES_DATABASE)
+    case $#:$input in
+      0:typed) set -- psql ;;
+      0:*) set -- psql --set=ON_ERROR_STOP=1 ;;
+    esac
+    exec env ${database:+"PGDATABASE=$database"} "$@"
+    ;;
+  drill)
+    shift
+    log_in_to_restored "$@"
     export PGOPTIONS='-c synchronous_commit=local -c statement_timeout=0 -c default_transaction_read_only=off'
-    identity=$(ask_postgres 'SELECT system_identifier FROM pg_control_system()') || exit
-    case " ${*:-$identity} " in *" $identity "*) ;; *) exit "$OTHER_DATABASE" ;; esac
     count_postgres &
     if command -v pg_amcheck >/dev/null &&
       [ "$(ask_postgres "SELECT NOT pg_is_in_recovery() FROM pg_available_extensions WHERE name = 'amcheck'")" = t ]; then
