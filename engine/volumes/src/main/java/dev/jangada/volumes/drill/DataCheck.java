@@ -13,6 +13,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.volumes.database.CheckedServer;
 import dev.jangada.volumes.database.Database;
 import dev.jangada.volumes.database.DatabaseMessage;
+import dev.jangada.volumes.database.DatabaseServer;
 import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.database.Refusal;
 import dev.jangada.volumes.database.Sqlite;
@@ -118,19 +119,21 @@ final class DataCheck {
             List<StoredDatabase> stored = plan.databases().stream()
                     .filter(database -> database.kind() == server.kind())
                     .toList();
-            checkServer(
-                    server,
-                    container,
-                    stored.stream()
-                            .flatMap(database -> database.identity().isEmpty()
-                                    ? workload.pathIn(container, database).stream()
-                                    : Stream.of(database.identity()))
-                            .toList());
+            checkServer(server, container, expected(container, stored));
             checkFurtherServers(container, stored);
         }
         if (plan.databases().isEmpty()) {
             statements.detail(LocalizedMessage.of(WorkloadMessage.NO_KNOWN_DATABASE));
         }
+    }
+
+    /** What the server in a container must have, so that it is one of some stored databases. */
+    private List<String> expected(JsonNode container, List<StoredDatabase> stored) {
+        return stored.stream()
+                .flatMap(database -> database.identity().isEmpty()
+                        ? workload.pathIn(container, database).stream()
+                        : Stream.of(database.identity()))
+                .toList();
     }
 
     /** The containers of a Pod share their ports, so a login in another one may reach the first server again. */
@@ -154,8 +157,14 @@ final class DataCheck {
 
     /** Loads a dump into the server that has started on empty volumes, and checks it. */
     void ofDump(LoadableDump dump, Consumer<Container> load) {
-        JsonNode original = workload.containerOf(dump.server().kind());
-        Container container = pod.container(original);
+        var _ = load(dump, load);
+        checkServer(dump.server(), workload.containerOf(dump.server().kind()), List.of());
+        runUserCheck();
+    }
+
+    /** Loads a dump into the server that starts on empty volumes, and returns its container. */
+    Container load(LoadableDump dump, Consumer<Container> load) {
+        Container container = pod.container(workload.containerOf(dump.server().kind()));
         // While an entry point initializes the directory, a temporary server accepts logins.
         Backoff.Pauses pauses = DrillPod.pauses(limits.whole);
         while (!pod.isRunning()
@@ -180,8 +189,7 @@ final class DataCheck {
                     wasDisturbed ? WorkloadMessage.LOAD_DISTURBED : WorkloadMessage.DUMP_REFUSED,
                     dump.server().product());
         }
-        checkServer(dump.server(), original, List.of());
-        runUserCheck();
+        return container;
     }
 
     private boolean acceptsDump(LoadableDump dump, Container container, Backoff.Pauses pauses) {
@@ -211,19 +219,43 @@ final class DataCheck {
         pauses.sleep();
     }
 
-    /** The login decides whether a database is ready, because its probe may wait for other replicas. */
     private void checkServer(CheckedServer server, JsonNode original, List<String> expected) {
+        CheckOutput output = afterLogin(server, pod.container(original), server.checkCommand(expected));
+        if (output.exit() == 0) {
+            // The record has only the sum of all databases.
+            long earlier = plan.databases().size() > 1 ? 0 : statements.earlierRows();
+            output.count(server, server.product(), earlier, statements);
+        } else {
+            awaitReady();
+            statements.unknown(WorkloadMessage.ROWS_NOT_CHECKED, server.product(), Refusal.reason(output.result()));
+        }
+    }
+
+    /** Waits until the one server of the plan accepts connections on the restored files, and returns its container. */
+    Container awaitLogin(DatabaseServer server) {
+        JsonNode original = workload.containerOf(plan.databases().getFirst()).orElseThrow();
         Container container = pod.container(original);
+        List<String> expected = plan.runsApplication() ? expected(original, plan.databases()) : List.of();
+        CheckOutput output = afterLogin(server, container, server.script().login(expected));
+        if (output.exit() != 0) {
+            var _ = pod.log(container);
+            throw new Problem(null, ExitCode.FAILED, Refusal.reason(output.result()));
+        }
+        return container;
+    }
+
+    /**
+     * Repeats a command until its login works, or waiting is useless. The login decides whether a database is ready, because its probe
+     * may wait for other replicas.
+     */
+    private CheckOutput afterLogin(CheckedServer server, Container container, List<String> command) {
         Backoff.Pauses pauses = DrillPod.pauses(limits.whole);
         Duration probedAt = limits.whole;
         while (true) {
             if (pod.isRunning()) {
-                CheckOutput output = check(container, server.checkCommand(expected), server, server.product());
+                CheckOutput output = check(container, command, server, server.product());
                 if (output.exit() == 0) {
-                    // The record has only the sum of all databases.
-                    long earlier = plan.databases().size() > 1 ? 0 : statements.earlierRows();
-                    output.count(server, server.product(), earlier, statements);
-                    return;
+                    return output;
                 }
                 Optional<Refusal> refusal = server.refusal(output.result());
                 if (!refusal.equals(Optional.of(Refusal.SERVER_RECOVERING))
@@ -235,10 +267,7 @@ final class DataCheck {
                 if (refusal.isEmpty()
                         || refusal.get().isLasting()
                         || pauses.elapsed().compareTo(probedAt.plus(LOGIN_TIMEOUT)) > 0) {
-                    awaitReady();
-                    statements.unknown(
-                            WorkloadMessage.ROWS_NOT_CHECKED, server.product(), Refusal.reason(output.result()));
-                    return;
+                    return output;
                 }
             }
             sleep(pauses);

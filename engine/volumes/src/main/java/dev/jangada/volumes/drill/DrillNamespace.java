@@ -11,6 +11,7 @@ import dev.jangada.kube.model.sanitize.DrillNamespaces;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.restore.VolumeAccess;
+import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.mount.HelperPodSpec;
 import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
@@ -25,8 +26,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The temporary namespace with the copy of one workload. Call its methods in their order here. Closing it deletes everything. */
+/** The temporary namespace with the copy of one workload. Create it, and then start it. Closing it deletes everything. */
 final class DrillNamespace implements AutoCloseable {
+
+    /** Indexes and the log make a database larger than its dump. */
+    private static final int DUMP_GROWTH = 3;
 
     private final WorkloadDrill.Context context;
     private final VolumeApi api;
@@ -61,12 +65,25 @@ final class DrillNamespace implements AutoCloseable {
         return VolumeApi.name(namespace);
     }
 
+    /** Creates everything, with the backed-up files in the volumes, and returns how long that took. */
+    Duration createWithFiles() {
+        long begun = System.nanoTime();
+        create(workload.bytes());
+        workload.files().forEach(this::fill);
+        return Duration.ofNanos(System.nanoTime() - begun);
+    }
+
+    /** Creates everything, with empty volumes that have room for a dump. */
+    void createFor(LoadableDump dump) {
+        create(Math.max(workload.bytes(), DUMP_GROWTH * dump.bytes()));
+    }
+
     /**
      * Creates the namespace and its objects, and waits until the empty volumes are mounted.
      *
      * @param bytes how much data they will get
      */
-    void create(long bytes) {
+    private void create(long bytes) {
         statements.step(WorkloadMessage.WHILE_RESTORING);
         namespace.withObject("/metadata/labels").put("pod-security.kubernetes.io/enforce", "baseline");
         ObjectNode created = temporary.create(VolumeApi.NAMESPACE, namespace);
@@ -127,7 +144,7 @@ final class DrillNamespace implements AutoCloseable {
     }
 
     /** Writes the backup of a PVC into its copy. That keeps the volume mounted, so it stops with the Pod. */
-    void fill(String claim, VolumeBackup backup) {
+    private void fill(String claim, VolumeBackup backup) {
         VolumeAccess.OpenVolume volume = Objects.requireNonNull(volumes.get(claim));
         Watched.by(Objects.requireNonNull(pod)::requireNotDeleted)
                 .run(() -> volume.write(NodeVolumes.describe(backup.id(), backup.summary()), List.of(), (_, _) -> {}));

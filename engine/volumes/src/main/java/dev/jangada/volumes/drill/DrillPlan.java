@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.filetree.DatabaseKind;
+import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.database.CheckedServer;
 import dev.jangada.volumes.database.Database;
@@ -42,8 +43,7 @@ record DrillPlan(
 
     /** The first attempt. */
     static DrillPlan of(StoredWorkload workload, List<StoredDatabase> databases) {
-        // Nothing from its images may run outside the sandbox that it asks for.
-        if (workload.pod().path("spec").has("runtimeClassName")) {
+        if (hasSandbox(workload)) {
             return new DrillPlan(workload, databases, Map.of(), false, false);
         }
         boolean canRun = workload.whyNotRun().isEmpty();
@@ -51,6 +51,51 @@ record DrillPlan(
         Map<String, StoredDatabase> servers =
                 canRun && !workload.userCheck().isEmpty() ? Map.of() : servers(workload, databases, canRun);
         return new DrillPlan(workload, databases, servers, canRun && servers.isEmpty(), true);
+    }
+
+    /**
+     * The first attempt to run only the database server of a PVC.
+     *
+     * @param found the databases in all volumes of the workload
+     * @throws Problem if the PVC has no such server or several, or if nothing may run
+     */
+    static DrillPlan forClient(StoredWorkload workload, List<StoredDatabase> found, String claim) {
+        List<StoredDatabase> all = found.stream()
+                .filter(each -> Database.of(each.kind()).hasOwnMethod()
+                        && workload.containerOf(each).isPresent())
+                .toList();
+        List<StoredDatabase> own =
+                all.stream().filter(each -> each.claim().equals(claim)).toList();
+        if (own.isEmpty()) {
+            throw all.isEmpty()
+                    ? new Problem(ExitCode.USAGE, WorkloadMessage.COPY_WITHOUT_DATABASE, claim)
+                    : new Problem(
+                            ExitCode.USAGE,
+                            WorkloadMessage.COPY_IN_OTHER_PVC,
+                            claim,
+                            all.getFirst().claim());
+        }
+        List<StoredDatabase> used = own.stream()
+                .filter(each -> each.wasInUse() || own.stream().noneMatch(StoredDatabase::wasInUse))
+                .toList();
+        if (used.stream()
+                        .map(each -> List.of(each.kind(), workload.containerOf(each)))
+                        .distinct()
+                        .count()
+                > 1) {
+            throw new Problem(ExitCode.REFUSED, WorkloadMessage.COPY_OF_SEVERAL, claim);
+        }
+        Optional<Problem> whyNotRun = workload.whyNotRun();
+        if (hasSandbox(workload)) {
+            throw whyNotRun.orElseThrow();
+        }
+        Map<String, StoredDatabase> servers = servers(workload, used, whyNotRun.isEmpty());
+        return new DrillPlan(workload, used, servers, servers.isEmpty(), false);
+    }
+
+    /** Nothing from its images may run outside the sandbox that it asks for. */
+    private static boolean hasSandbox(StoredWorkload workload) {
+        return workload.pod().path("spec").has("runtimeClassName");
     }
 
     /** Runs the Pod as it was written, on empty volumes. */

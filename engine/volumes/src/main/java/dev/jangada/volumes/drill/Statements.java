@@ -171,12 +171,17 @@ final class Statements {
         all.add(new Statement(DrillRecord.State.NOT_CHECKED, text, List.of(LocalizedMessage.of(text, arguments))));
     }
 
-    /** Why the data has not started, or is wrong. */
-    void stopped(Problem why) {
+    /** Prints the end of the log that was kept. */
+    void printLog() {
         List<String> lines = log.lines().toList();
         lines.subList(Math.max(0, lines.size() - PRINTED_LOG_LINES), lines.size())
                 .forEach(this::print);
         log = "";
+    }
+
+    /** Why the data has not started, or is wrong. */
+    void stopped(Problem why) {
+        printLog();
         hasGap = true;
         details.clear();
         boolean isFinding = why.exitCode() == ExitCode.CORRUPT;

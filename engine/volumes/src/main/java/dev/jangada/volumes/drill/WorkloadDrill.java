@@ -11,6 +11,7 @@ import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.mount.Leftovers;
@@ -47,9 +48,6 @@ public final class WorkloadDrill {
     private static final Duration SHORT_START_LIMIT = Duration.ofMinutes(1);
 
     private static final int USUAL_TIME_FACTOR = 3;
-
-    /** Indexes and the log make a database larger than its dump. */
-    private static final int DUMP_GROWTH = 3;
 
     private static final Duration REMOVAL_TIMEOUT = Duration.ofMinutes(2);
 
@@ -204,11 +202,8 @@ public final class WorkloadDrill {
     private Optional<DrillPlan> start(DrillPlan plan, Duration limit, boolean hasFullTimeout, Statements statements) {
         StoredWorkload workload = plan.workload();
         try (DrillNamespace copy = new DrillNamespace(context, plan, limit, statements)) {
-            long begun = System.nanoTime();
-            copy.create(workload.bytes());
-            workload.files().forEach(copy::fill);
-            Duration took = Duration.ofNanos(System.nanoTime() - begun);
-            Duration whole = Collections.max(List.of(MIN_START_LIMIT, took));
+            Duration took = copy.createWithFiles();
+            Duration whole = startLimit(took);
             Optional<Problem> whyNotStarted = plan.starts() ? Optional.empty() : workload.whyNotRun();
             try {
                 copy.start(new DataCheck.Limits(whole, hasFullTimeout ? whole : shortLimit(workload)))
@@ -233,6 +228,10 @@ public final class WorkloadDrill {
             }
             return Optional.empty();
         }
+    }
+
+    static Duration startLimit(Duration restore) {
+        return Collections.max(List.of(MIN_START_LIMIT, restore));
     }
 
     /** A time beyond the long limit is that of an outage, and not of its start. */
@@ -281,7 +280,7 @@ public final class WorkloadDrill {
         });
         try (DrillNamespace copy = new DrillNamespace(context, DrillPlan.forDump(workload), limit, statements)) {
             long begun = System.nanoTime();
-            copy.create(Math.max(workload.bytes(), DUMP_GROWTH * dump.bytes()));
+            copy.createFor(dump);
             var took = new AtomicReference<>(Duration.ZERO);
             copy.start(new DataCheck.Limits(MIN_START_LIMIT, MIN_START_LIMIT)).ofDump(dump, container -> {
                 dump.load(PodExec.of(api.live()), container, (_, _) -> {});
@@ -289,6 +288,16 @@ public final class WorkloadDrill {
             });
             statements.started(WorkloadMessage.DUMP_LOADED, dump.bytes(), Objects.requireNonNull(took.get()), false);
         }
+    }
+
+    /**
+     * A copy of a database that is isolated as in a drill. Nothing is created yet.
+     *
+     * @param limit when the kubelet ends its Pod if nobody has deleted it
+     * @param steps receives each step of its start
+     */
+    public DatabaseCopy copyOf(StoredWorkload workload, Duration limit, Consumer<LocalizedMessage> steps) {
+        return new DatabaseCopy(context, workload, limit, steps);
     }
 
     /** The images that have started so far, but did not come from a registry. */

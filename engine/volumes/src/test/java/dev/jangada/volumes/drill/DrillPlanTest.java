@@ -1,6 +1,8 @@
 package dev.jangada.volumes.drill;
 
+import static dev.jangada.problem.Problems.hasProblem;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -90,6 +92,40 @@ class DrillPlanTest {
         assertThat(containers(plan(pod(SPEC + ", 'runtimeClassName': 'gvisor'"), server, file)
                         .pod()))
                 .isEmpty();
+    }
+
+    private static DrillPlan forClient(JsonNode pod, String claim, StoredDatabase... databases) {
+        return DrillPlan.forClient(
+                new StoredWorkload("shop/db.pod", pod, Map.of(), Optional.empty()), List.of(databases), claim);
+    }
+
+    @Test
+    void aClientGetsOnlyTheServerThatWasInUseEvenIfThePodHasACheckOfItsOwn() throws IOException {
+        ObjectNode pod = pod(SPEC);
+        pod.withObject("/metadata/annotations").put(StoredWorkload.CHECK_ANNOTATION, "true");
+        StoredDatabase old = database(DatabaseKind.POSTGRESQL, "/old", false);
+        StoredDatabase used = database(DatabaseKind.POSTGRESQL, "/new", true);
+
+        DrillPlan plan = forClient(pod, "data-0", old, used, database(DatabaseKind.SQLITE, "/app.db", true));
+
+        assertThat(containers(plan.pod())).containsExactly("db");
+        assertThat(plan.servers()).isEqualTo(Map.of("db", used));
+        assertThat(plan.after(exited).orElseThrow().databases()).containsExactly(used);
+        assertThat(forClient(pod, "data-0", old).runsApplication()).isTrue();
+    }
+
+    @Test
+    void aClientNeedsExactlyOneServerThatMayRun() throws IOException {
+        StoredDatabase server = database(DatabaseKind.POSTGRESQL, "/pg", true);
+
+        assertThatThrownBy(() -> forClient(pod(SPEC), "data-0", database(DatabaseKind.REDIS, "", true)))
+                .satisfies(hasProblem(WorkloadMessage.COPY_WITHOUT_DATABASE, "data-0"));
+        assertThatThrownBy(() -> forClient(pod(SPEC), "log-0", server))
+                .satisfies(hasProblem(WorkloadMessage.COPY_IN_OTHER_PVC, "log-0", "data-0"));
+        assertThatThrownBy(() -> forClient(pod(SPEC), "data-0", server, database(DatabaseKind.MYSQL, "/my", true)))
+                .satisfies(hasProblem(WorkloadMessage.COPY_OF_SEVERAL, "data-0"));
+        assertThatThrownBy(() -> forClient(pod(SPEC + ", 'runtimeClassName': 'gvisor'"), "data-0", server))
+                .satisfies(hasProblem(WorkloadMessage.CANNOT_BE_ISOLATED, "runtimeClassName"));
     }
 
     @Test
