@@ -2,6 +2,7 @@ package dev.jangada.cli.terminal;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -18,6 +19,7 @@ public final class Input {
     public static final Input NOTHING = new Input(Reader.nullReader(), false);
 
     private final BufferedReader reader;
+    private final InputStream bytes;
     private final boolean terminal;
     private final boolean echoes;
     private volatile boolean isAwaited;
@@ -28,20 +30,27 @@ public final class Input {
      * @param terminal whether a user types it
      */
     public Input(Reader reader, boolean terminal) {
-        this(reader, terminal, false);
+        this(reader, InputStream.nullInputStream(), terminal, false);
     }
 
-    private Input(Reader reader, boolean terminal, boolean echoes) {
+    private Input(Reader reader, InputStream bytes, boolean terminal, boolean echoes) {
+        this.bytes = bytes;
         this.reader = new BufferedReader(reader);
         this.terminal = terminal;
         this.echoes = echoes;
     }
 
     static Input system(boolean terminal) {
-        return new Input(new InputStreamReader(System.in, StandardCharsets.UTF_8), terminal, terminal);
+        return new Input(new InputStreamReader(System.in, StandardCharsets.UTF_8), System.in, terminal, terminal);
     }
 
-    boolean isTerminal() {
+    /** The standard input of the process, for another program. Ask no question afterwards. */
+    public InputStream bytes() {
+        return bytes;
+    }
+
+    /** Whether a user types it. */
+    public boolean isTerminal() {
         return terminal;
     }
 

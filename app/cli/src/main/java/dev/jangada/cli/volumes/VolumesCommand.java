@@ -13,6 +13,7 @@ import dev.jangada.cli.volumes.data.VolumesListCommand;
 import dev.jangada.cli.volumes.data.VolumesLoadCommand;
 import dev.jangada.cli.volumes.data.VolumesLsCommand;
 import dev.jangada.cli.volumes.data.VolumesSpaceCommand;
+import dev.jangada.cli.volumes.exec.VolumesExecCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -32,6 +33,7 @@ public final class VolumesCommand extends CommandGroup {
                 .put("find", () -> new VolumesFindCommand(jangada))
                 .put("diff", () -> new VolumesDiffCommand(jangada))
                 .put("space", () -> new VolumesSpaceCommand(jangada))
+                .put("exec", () -> new VolumesExecCommand(jangada))
                 .put("restore", () -> new VolumeRestoreCommand(jangada))
                 .put("load", () -> new VolumesLoadCommand(jangada))
                 .put("rebind", () -> new RebindCommand(jangada))

@@ -45,7 +45,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 
 /**
  * A cluster with its etcd, a repository, and the settings that name both: all that a person needs who backs up.
@@ -104,7 +103,8 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
         return folder.resolve("jangada.yaml");
     }
 
-    private Map<String, String> environment() {
+    /** The variables with which its commands run. */
+    public Map<String, String> environment() {
         return Map.of(
                 "HOME",
                 folder.toString(),
@@ -115,10 +115,11 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
     }
 
     private String[] words(String... words) {
-        Stream<String> language = List.of(words).contains("--lang") ? Stream.of() : Stream.of("--lang", "en");
-        return Stream.of(Stream.of(words), Stream.of("--config", settings().toString()), language)
-                .flatMap(some -> some)
-                .toArray(String[]::new);
+        var all = new ArrayList<>(List.of(words));
+        int end = all.contains("--") ? all.indexOf("--") : all.size();
+        all.addAll(end, all.contains("--lang") ? List.of() : List.of("--lang", "en"));
+        all.addAll(end, List.of("--config", settings().toString()));
+        return all.toArray(String[]::new);
     }
 
     /** Runs {@code jangada} in this process. */

@@ -8,11 +8,8 @@ import dev.jangada.concurrent.Interruption;
 import dev.jangada.drill.report.Check;
 import dev.jangada.drill.report.CheckResult;
 import dev.jangada.drill.report.DrillReport;
-import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.Cluster;
-import dev.jangada.operations.restore.RestoreStorage;
-import dev.jangada.operations.restore.TargetNodes;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ExitCode;
@@ -21,9 +18,6 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.drill.StoredWorkload;
 import dev.jangada.volumes.drill.WorkloadDrill;
-import dev.jangada.volumes.mount.SystemDirectories;
-import dev.jangada.volumes.mount.VolumeApi;
-import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +65,8 @@ final class WorkloadCheck {
         }
     }
 
-    private static Map<String, StoredWorkload> stored(ObjectSource objects, SourceVolumes volumes) {
+    /** The workloads of a backup, by name. */
+    static Map<String, StoredWorkload> stored(ObjectSource objects, SourceVolumes volumes) {
         List<VolumeBackup> data = Stream.concat(
                         volumes.all().values().stream().filter(VolumeBackup::hasFiles), volumes.dumps().stream())
                 .distinct()
@@ -128,28 +123,8 @@ final class WorkloadCheck {
             return;
         }
         listener.onExtraStep(LocalizedMessage.of(DrillOperationMessage.PREPARING_WORKLOADS));
-        try (LiveSource live = cluster.sources().openLive(new SourceName.Live(Optional.empty()));
-                var nodes = new TargetNodes(cluster, live, Optional.of(volumes.repository()))) {
-            var drill = new WorkloadDrill(new WorkloadDrill.Context(
-                    new VolumeApi(live),
-                    nodes.hosts(),
-                    RestoreStorage.of(
-                            cluster,
-                            volumes.store(),
-                            volumes.catalog(),
-                            Origin.undo(backup.cluster(), "drill", cluster.tool())),
-                    new SystemDirectories(cluster.settings().volumes().allowHostPaths()),
-                    objects,
-                    hasAllObjects,
-                    cluster.stateFolder(),
-                    listener::onCheckOutput,
-                    image -> volumes.images(cluster.notices()::warn)
-                            .filter(images -> images.has(image))
-                            .isPresent()));
-            List<String> left = drill.awaitEarlierVolumes();
-            if (!left.isEmpty()) {
-                throw new Problem(ExitCode.FAILED, DrillOperationMessage.DRILL_VOLUMES_LEFT, String.join(" ", left));
-            }
+        try (var target = new DrillTarget(cluster, volumes)) {
+            WorkloadDrill drill = target.prepare(objects, backup.cluster(), hasAllObjects, listener::onCheckOutput);
             drillInRotation(drill, chosen, history);
             if (!drill.imagesWithoutPull().isEmpty()) {
                 results.add(CheckResult.notChecked(
