@@ -89,6 +89,7 @@ class IncidentsTest {
         assertThat(user.must("restore", "report", restore))
                 .contains("undone by")
                 .doesNotContain("To undo");
+        undoACopy();
         assertThat(items("/apis/coordination.k8s.io/v1/leases"))
                 .noneMatch(lease -> lease.toString().contains("jangada"));
         // A later accident is reported after anything that the undo could have caused.
@@ -202,6 +203,38 @@ class IncidentsTest {
                         .asText())
                 .isEqualTo("write");
         assertThat(items(SHOP + "/secrets")).hasSize(1);
+    }
+
+    private void undoACopy() {
+        cluster.api().post("/api/v1/namespaces/default/configmaps", object("v1", "ConfigMap", "settings"));
+        user.must("backup", "create", "-n", "default");
+        String restore = BackupFixture.json(user.must(
+                        "restore",
+                        "--from",
+                        "backup:latest",
+                        "-n",
+                        "default",
+                        "--namespace-mapping",
+                        "default=copy",
+                        "--yes",
+                        "-o",
+                        "json"))
+                .path("id")
+                .asText();
+        // As with a Pod that is still terminating, the namespace takes something with it.
+        String uid =
+                cluster.api().get("/api/v1/namespaces/copy").at("/metadata/uid").asText();
+        await(() -> cluster.api().answers("/api/v1/namespaces/copy/serviceaccounts/default"));
+        cluster.api().post("/api/v1/namespaces/copy/pods", KubeYaml.read("""
+            apiVersion: v1
+            kind: Pod
+            metadata:
+              name: web
+              ownerReferences: [{apiVersion: v1, kind: Namespace, name: copy, uid: %s, controller: true}]
+            spec: {containers: [{name: web, image: "web:1"}]}
+            """.formatted(uid)));
+        user.must("restore", "undo", restore, "--yes");
+        await(() -> !cluster.api().answers("/api/v1/namespaces/copy"));
     }
 
     private void deleteCrd(int number) {

@@ -89,7 +89,7 @@ public final class DesiredState {
      */
     public Result of(KubeObject object, ResourceKind kind, List<Consequence> consequences) {
         try {
-            return switch (sanitizer.apply(object)) {
+            return switch (SourceObjects.sanitize(sanitizer, options, object)) {
                 case Sanitizer.LeftOut(Sanitizer.Reason reason) -> new LeftOut(reason);
                 case Sanitizer.Kept(KubeObject kept)
                 when planned.isPresent() && planned.get().isFinishedResource(object) -> {

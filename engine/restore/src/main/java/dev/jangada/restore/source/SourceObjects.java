@@ -97,7 +97,7 @@ public final class SourceObjects {
             return known;
         }
         boolean answer = get(key).filter(this::isSelected)
-                .filter(object -> sanitizer.apply(object) instanceof Sanitizer.Kept
+                .filter(object -> sanitize(sanitizer, options, object) instanceof Sanitizer.Kept
                         && !isFinishedResource(object)
                         && !isOfPendingRevision(object))
                 .isPresent();
@@ -164,6 +164,18 @@ public final class SourceObjects {
         ObjectNode tree = Json.object().put("apiVersion", "v1").put("kind", "Namespace");
         tree.putObject("metadata").put("name", name);
         return KubeObject.of(tree);
+    }
+
+    /** What a restore takes of an object. The control plane creates the namespace {@code default}, but not a copy of it. */
+    public static Sanitizer.Outcome sanitize(Sanitizer sanitizer, RestoreOptions options, KubeObject object) {
+        Sanitizer.Outcome result = sanitizer.apply(object);
+        boolean isCopied = object.groupKind().equals(RestoredKinds.NAMESPACE)
+                && !options.namespaceMapping()
+                        .getOrDefault(object.name(), object.name())
+                        .equals(object.name());
+        return isCopied && result.equals(new Sanitizer.LeftOut(Sanitizer.Reason.MADE_BY_SYSTEM))
+                ? new Sanitizer.Kept(emptyNamespace(object.name()))
+                : result;
     }
 
     /**
