@@ -60,13 +60,13 @@ class LatestTest {
     }
 
     @Test
-    void aPartIsPassedOverAndThatIsSaid() {
+    void aPartIsNeverTheLatestBackupOfTheCluster() {
         String whole = planted.backup("2026-10-01T03:00:00Z", true, Optional.empty());
         String part = part("2026-10-02T03:00:00Z");
         String newest = part("2026-10-03T03:00:00Z");
         assertThat(planted.run("backup", "show").err())
-                .contains("Using " + whole.substring(0, 8), "2 newer backups were ignored")
-                .contains("backup:" + whole.substring(0, 8));
+                .contains("backup:" + whole.substring(0, 8))
+                .doesNotContain(newest.substring(0, 8));
         assertThat(planted.run("backup", "show", part).err()).doesNotContain("newer");
         assertThat(planted.run("backup", "list").out())
                 .contains("SCOPE")

@@ -78,6 +78,10 @@ final class ChangedVolumesTest {
         lab.awaitReady(name, bank.pod());
         VolumeTrial trial = VolumeTrial.create(lab, name, folder, "auto");
         sql(bank, "CREATE TABLE t (id integer PRIMARY KEY, n int, note text)", "INSERT INTO t " + rows(bank));
+        if (bank == Bank.POSTGRES) {
+            // Otherwise autovacuum marks all new rows during one of the nights, which changes every page.
+            sql(bank, "VACUUM ANALYZE t");
+        }
         String directories = VolumeLab.LOCAL_PATH + "/*_" + name + "_*";
         var _ = node.shell(RESTIC + name + " init");
         var random = new Random(pageBytes);
@@ -125,7 +129,7 @@ final class ChangedVolumesTest {
     private void sql(Bank bank, String... statements) {
         String all = String.join("; ", statements);
         String command = switch (bank) {
-            case POSTGRES -> "PGPASSWORD=$POSTGRES_PASSWORD psql -qc '" + all + "' -c 'VACUUM t' -c CHECKPOINT";
+            case POSTGRES -> "PGPASSWORD=$POSTGRES_PASSWORD psql -qc '" + all + "' -c CHECKPOINT";
             case MARIADB ->
                 "MYSQL_PWD=$(cat /secret/password) mariadb -u root -e 'CREATE DATABASE IF NOT EXISTS d; USE d; " + all
                         + "; FLUSH TABLES t FOR EXPORT'";

@@ -245,6 +245,9 @@ public record StoredVolumes(BackupFixture fixture, Selection selection, Excluded
     }
 
     private Backup create(Repository repository, Instant time, FakeSource objects) {
+        // A backup without the Namespace would say that it was deleted.
+        selection.namespaces().forEach(name -> objects.add("""
+                {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"%s"}}""".formatted(name)));
         return new Backups(repository)
                 .create(new BackupRequest(
                         "cais",

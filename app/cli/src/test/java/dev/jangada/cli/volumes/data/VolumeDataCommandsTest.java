@@ -193,7 +193,7 @@ class VolumeDataCommandsTest {
     }
 
     @Test
-    void latestIsTheSameBackupAsForObjectsAndNewerDataIsNamed() {
+    void latestHasTheNewestDataOfEachVolumeAndTheNewestObjectsOfANamespace() {
         Instant later = NOW.minus(Duration.ofHours(1));
         String limited =
                 new StoredVolumes(fixture, VolumeApi.in("shop")).backUp(later, List.of(UPLOADS, "shop/new"), List.of());
@@ -206,12 +206,12 @@ class VolumeDataCommandsTest {
         fixture.run("volumes", "restore", UPLOADS, "--from=backup:latest", "--path=motd.txt", "--to=" + asForHosts);
         assertThat(asForHosts.resolve("motd.txt")).hasSameBinaryContentAs(restored.resolve("motd.txt"));
 
-        assertThat(cat.out()).isEqualTo(StoredVolumes.motd(UPLOADS, NEWEST));
-        assertThat(restored.resolve("motd.txt")).hasContent(StoredVolumes.motd(UPLOADS, NEWEST));
-        assertThat(List.of(cat, restore, fixture.run("volumes", "ls", "shop/new")))
-                .allSatisfy(result -> assertThat(result.err()).contains("--from backup:" + limited));
+        assertThat(cat.out()).isEqualTo(StoredVolumes.motd(UPLOADS, later));
+        assertThat(restore.code()).isZero();
+        assertThat(restored.resolve("motd.txt")).hasContent(StoredVolumes.motd(UPLOADS, later));
+        assertThat(fixture.must("volumes", "ls", "shop/new")).contains("motd.txt");
         assertThat(catOnTerminal(WIKI, "motd.txt").err()).doesNotContain(limited);
-        assertThat(listed("--from", "backup:latest")).contains(in(UPLOADS, 2));
+        assertThat(listed("--from", "backup:latest")).contains(UPLOADS + " backup:" + limited);
         assertThat(listed()).contains(UPLOADS + " backup:" + limited);
         assertThat(fixture.run("get", "cm", "-n", "shop", "--from", "backup:latest")
                         .err())

@@ -163,7 +163,10 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
                         when(
                                 data.volumes() > 0,
                                 p(Mark.OK.with(text(
-                                        RestorePageMessage.DATA_RESTORED, data.volumes(), format.size(data.bytes()), data.bytes())))),
+                                        RestorePageMessage.DATA_RESTORED,
+                                        data.volumes(),
+                                        format.size(data.bytes()),
+                                        data.bytes())))),
                         when(
                                 data.waiting() > 0,
                                 p(Mark.WARN.with(text(RestorePageMessage.DATA_INCOMPLETE, data.waiting())))),
