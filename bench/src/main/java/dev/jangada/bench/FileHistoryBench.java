@@ -45,6 +45,10 @@ record FileHistoryBench(int files, int nights, RepositoryCommands commands) {
 
     private static final int FILES_PER_DIRECTORY = 100;
     private static final int RUNS_PER_MEDIAN = 3;
+
+    /** A longer run of the peer is not repeated. */
+    private static final int LONG_SECONDS = 120;
+
     private static final String TOOL = "jangada bench";
 
     /** The IDs of one night, for Jangada and for restic. */
@@ -103,12 +107,14 @@ record FileHistoryBench(int files, int nights, RepositoryCommands commands) {
                 commands.environment(),
                 exitCode);
         Run first = ours.get();
-        if (!first.output().contains(expected)
-                || !Run.of(peer, Map.of()).output().contains(expected)) {
+        Run firstOfPeer = Run.of(peer, Map.of());
+        if (!first.output().contains(expected) || !firstOfPeer.output().contains(expected)) {
             throw new IllegalStateException(what + " has not found " + expected);
         }
         int runs = Integer.getInteger("jangada.runs", RUNS_PER_MEDIAN);
-        double theirs = Median.of(runs, () -> Run.of(peer, Map.of()).seconds());
+        double theirs = firstOfPeer.seconds() > LONG_SECONDS
+                ? firstOfPeer.seconds()
+                : Median.of(runs, () -> Run.of(peer, Map.of()).seconds());
         double seconds = Median.of(runs, () -> ours.get().seconds());
         System.out.printf(
                 "| %s | %s | %s | %s | %s |%n",
