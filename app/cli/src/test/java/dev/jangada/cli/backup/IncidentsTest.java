@@ -233,7 +233,7 @@ class IncidentsTest {
               ownerReferences: [{apiVersion: v1, kind: Namespace, name: copy, uid: %s, controller: true}]
             spec: {containers: [{name: web, image: "web:1"}]}
             """.formatted(uid)));
-        user.must("restore", "undo", restore, "--yes");
+        user.must("restore", "undo", restore, "--yes", "--confirm=2");
         await(() -> !cluster.api().answers("/api/v1/namespaces/copy"));
     }
 

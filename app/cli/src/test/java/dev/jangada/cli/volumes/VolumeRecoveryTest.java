@@ -174,7 +174,7 @@ final class VolumeRecoveryTest {
         try (VolumeLab lab = VolumeLab.start(0)) {
             lab.apply("shop", application("web"));
             lab.apply("billing", application("ledger"));
-            VolumeTrial trial = VolumeTrial.create(lab, "shop", folder, "auto");
+            VolumeTrial trial = VolumeTrial.create(lab, "shop, billing", folder, "auto");
             write(lab, "shop", "web");
             write(lab, "billing", "ledger");
             trial.succeeds("backup", "create", "--volumes");
