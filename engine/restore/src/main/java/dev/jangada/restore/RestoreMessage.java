@@ -203,6 +203,7 @@ public enum RestoreMessage implements Message, Coded {
     DATA_SAME_DIRECTORY("data-same-directory"),
     DATA_SWAP_BEGUN("data-swap-begun"),
     DATA_MIXED("data-mixed"),
+    DATA_OTHER_DATABASE("data-other-database"),
     DATA_NOT_CLAIMED("data-not-claimed"),
     AWAITING_HELPERS("awaiting-helpers"),
     AWAITING_LEASE("awaiting-lease"),

@@ -70,6 +70,11 @@ public interface VolumeAccess {
          */
         boolean isEmpty(StoredData files);
 
+        /** Whether the volume has a database that was created again in the place of the backed-up one. */
+        default boolean hasOtherDatabase(StoredData files) {
+            return false;
+        }
+
         /** Fails with {@link dev.jangada.problem.ExitCode#REFUSED} if that {@link #write} would, as far as the files in use show it. */
         void check(StoredData files, List<String> paths);
 

@@ -143,6 +143,8 @@ final class LostVolumes {
             task.inPlace.recordWritten();
             task.inPlace.markComplete();
         } else if (!task.journaled(DataStep.WRITTEN).equals(Optional.of(volume))) {
+            task.hasOtherDatabase = probes.hasOtherDatabase(
+                    helper, pvc, task.claim().data().files().orElseThrow());
             run.journal.writeDataStep(task.number, DataStep.KEPT, volume);
         }
     }

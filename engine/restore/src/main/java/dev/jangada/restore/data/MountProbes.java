@@ -106,6 +106,13 @@ final class MountProbes {
         return isEmpty.get();
     }
 
+    /** Whether a Pod has created a new database on a mounted volume that had lost its files. */
+    boolean hasOtherDatabase(KubeObject helper, KubeObject pvc, StoredData backup) {
+        var isOther = new AtomicBoolean();
+        run.withFiles(helper, pvc, files -> isOther.set(files.hasOtherDatabase(backup)));
+        return isOther.get();
+    }
+
     /** Whether another volume reaches the files of a mounted one. */
     boolean sharesFiles(KubeObject helper, KubeObject pvc) {
         return objects.volume(DataMarks.volumeName(pvc))

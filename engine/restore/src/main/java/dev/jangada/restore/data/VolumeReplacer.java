@@ -167,6 +167,18 @@ record VolumeReplacer(DataRun run, PlanHeader header, VolumeFiller filler, Volum
         }
     }
 
+    /** The new database may have writes of its own, so this fails once too. */
+    private void requireSameDatabase(VolumeTask task) {
+        if (task.hasOtherDatabase && task.journaled(DataStep.MIXED).isEmpty()) {
+            run.journal.writeDataStep(task.number, DataStep.MIXED, TextNode.valueOf(task.entry.name()));
+            throw new DataFailure(
+                    RestoreMessage.DATA_OTHER_DATABASE,
+                    task.entry.name(),
+                    task.key().namespace(),
+                    header.origin());
+        }
+    }
+
     private static String names(Stream<VolumeTask> some) {
         return some.map(task -> task.entry.name()).collect(Collectors.joining(" "));
     }
@@ -181,6 +193,7 @@ record VolumeReplacer(DataRun run, PlanHeader header, VolumeFiller filler, Volum
         if (!incomplete.isEmpty()) {
             throw new DataFailure(RestoreMessage.DATA_INCOMPLETE, incomplete);
         }
+        requireSameDatabase(task);
         requireOneAge(task, task.inPlace.readUsers());
         // Another PVC of this restore may be missing only for the moment.
         task.inPlace.start(

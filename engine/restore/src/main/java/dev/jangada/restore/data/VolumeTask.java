@@ -24,6 +24,9 @@ final class VolumeTask {
     /** The work on its present volume and on its workloads. */
     final VolumeOverwriter inPlace;
 
+    /** Whether its old volume has files, but not the database of the backup. */
+    volatile boolean hasOtherDatabase;
+
     private final DataRun run;
     private final Numbered numbered;
     private final Set<VolumeStep> steps = ConcurrentHashMap.newKeySet();

@@ -8,6 +8,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.NodeType;
 import dev.jangada.volumes.database.LiveCopies;
 import dev.jangada.volumes.plan.PathExclusions;
+import dev.jangada.volumes.store.TopDirectories;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeRecord;
 import dev.jangada.volumes.store.VolumeStore;

@@ -8,6 +8,7 @@ import dev.jangada.volumes.database.DatabaseServer;
 import dev.jangada.volumes.database.Postgresql;
 import dev.jangada.volumes.store.Consistency;
 import dev.jangada.volumes.store.Origin;
+import dev.jangada.volumes.store.TopDirectories;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeStore;

@@ -5,6 +5,7 @@ import dev.jangada.backup.holds.ClockDoubt;
 import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.holds.HoldReason;
 import dev.jangada.backup.holds.OpenHolds;
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.problem.Problem;
 import dev.jangada.restore.data.DataMarks;
@@ -64,7 +65,12 @@ final class VolumeJudge {
         boolean isReplaced = isOtherClaim(last, record);
         Optional<Instant> replaced = before.replaced().filter(_ -> !isReplaced);
         int turnovers = before.turnovers();
-        if (!isReplaced
+        if (!isReplaced && isInitializedAgain(last, content)) {
+            holds.renew(
+                    last.name().toString(),
+                    wasLost || isCache(last) ? HoldReason.TRANSIENT : HoldReason.REPLACED,
+                    VolumeHolds.copyOf(last));
+        } else if (!isReplaced
                 && record.summary().bytes() * BackupJudge.LOSS_FACTOR
                         >= last.summary().bytes()) {
             turnovers = turnovers(last, content);
@@ -138,11 +144,22 @@ final class VolumeJudge {
         boolean wasFilled = held.equals(last)
                 && record.volume().filter(DataMarks::hasRestoredFiles).isPresent();
         return bytes >= needed
+                && !isInitializedAgain(held, content)
                 && compare(held, content, Long.MAX_VALUE)
                         .filter(shared -> !shared.isOtherDatabase() || !isOtherClaim(held, record))
                         .filter(shared ->
                                 (isSudden || wasFilled ? shared.bytesInSameNames() : shared.sameBytes()) >= needed
                                         || (wasFilled && shared.hasMostNames()))
+                        .isPresent();
+    }
+
+    private boolean isInitializedAgain(VolumeBackup earlier, VolumeContent content) {
+        return earlier.hasFiles()
+                && earlier.summary().database().equals(Optional.of(DatabaseKind.POSTGRESQL.title()))
+                && ifReadable(() -> store.content(earlier).files())
+                        .flatMap(PostgresIdentity::in)
+                        .flatMap(before ->
+                                content.data().flatMap(PostgresIdentity::in).filter(before::isReplacedBy))
                         .isPresent();
     }
 

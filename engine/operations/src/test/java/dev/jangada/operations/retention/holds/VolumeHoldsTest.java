@@ -24,6 +24,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.write.DirectoryWriter;
 import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.Membership;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeContent;
 import dev.jangada.volumes.store.VolumeMethod;
@@ -34,6 +35,7 @@ import dev.jangada.volumes.store.VolumeStore;
 import dev.jangada.volumes.store.VolumeSummary;
 import dev.jangada.volumes.store.VolumeWriter;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,6 +69,10 @@ final class VolumeHoldsTest {
     private String uid = "first";
     private Optional<KubeObject> persistentVolume = Optional.empty();
     private int today = -1;
+
+    /** The beginning of a control file of PostgreSQL, if the volume has one. */
+    private Optional<String> control = Optional.empty();
+
     private ExcludedPaths excluded = ExcludedPaths.NONE;
 
     VolumeHoldsTest(@TempDir Path directory) {
@@ -135,6 +141,11 @@ final class VolumeHoldsTest {
                     new Random(Objects.hash(file, version)).nextBytes(content);
                     data.file(file, attributes, content);
                 });
+                control.ifPresent(head -> {
+                    try (DirectoryWriter global = data.directory("global", attributes)) {
+                        global.file("pg_control", attributes, head.getBytes(StandardCharsets.US_ASCII));
+                    }
+                });
             }
             var summary = new VolumeSummary(
                     volume,
@@ -144,7 +155,11 @@ final class VolumeHoldsTest {
                     time,
                     time,
                     sizes.size(),
-                    sizes.values().stream().mapToLong(size -> size).sum());
+                    sizes.values().stream().mapToLong(size -> size).sum(),
+                    Duration.ZERO,
+                    control.map(_ -> "PostgreSQL"),
+                    false,
+                    Membership.NONE);
             return writer.finish(new VolumeRecord(
                     summary,
                     Optional.of(KubeObject.of(claim)),
@@ -185,6 +200,24 @@ final class VolumeHoldsTest {
         backUp(DATA);
         assertThat(holds()).isEmpty();
         assertThat(nights.volumes()).containsExactly("data@102");
+    }
+
+    @Test
+    void aDatabaseThatWasInitializedAgainIsHeldWhateverItsSizeButNotAnUpgradedOne() {
+        control = Optional.of("system-1versio17");
+        backUp(DATA);
+        control = Optional.of("system-2versio18");
+        backUp(DATA);
+        assertThat(holds()).isEmpty();
+
+        control = Optional.of("system-3versio18");
+        backUp(DATA);
+        backUp(DATA);
+        assertThat(holds()).containsExactly("replaced@1");
+
+        control = Optional.of("system-2versio18");
+        backUp(DATA);
+        assertThat(holds()).noneMatch(hold -> hold.startsWith("replaced"));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.jangada.volumes.restore;
+package dev.jangada.volumes.store;
 
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.repository.format.NodeType;
@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /** Searches the first directories of a volume backup, because the data directory of a database is near the top. */
-final class TopDirectories {
+public final class TopDirectories {
     private static final int MAX_DIRECTORIES = 50;
 
     private TopDirectories() {}
@@ -18,7 +18,7 @@ final class TopDirectories {
      *
      * @throws dev.jangada.problem.Problem if the tree is damaged
      */
-    static Optional<String> find(StoredTree files, BiPredicate<String, NodeType> test) {
+    public static Optional<String> find(StoredTree files, BiPredicate<String, NodeType> test) {
         var directories = new ArrayList<>(List.of(""));
         var found = new ArrayList<String>();
         for (int i = 0; i < directories.size() && found.isEmpty(); i++) {
