@@ -25,7 +25,7 @@ final class BenchVolume {
         this.node = node;
         this.path = path;
         var _ = node.shell("mkdir -p " + path);
-        this.directory = node.onDisk(path);
+        this.directory = node.whileRunning(path);
     }
 
     String path() {

@@ -46,8 +46,8 @@ record FileHistoryBench(int files, int nights, RepositoryCommands commands) {
     private static final int FILES_PER_DIRECTORY = 100;
     private static final int RUNS_PER_MEDIAN = 3;
 
-    /** A longer run of the peer is not repeated. */
-    private static final int LONG_SECONDS = 120;
+    /** The peer is stopped after that. restic searches the largest repository for more than 20 minutes. */
+    private static final int PEER_LIMIT_SECONDS = 300;
 
     private static final String TOOL = "jangada bench";
 
@@ -92,6 +92,10 @@ record FileHistoryBench(int files, int nights, RepositoryCommands commands) {
     private void row(String what, List<String> restic, int exitCode, String expected, String... words) {
         List<String> peer = Stream.concat(
                         Stream.of(
+                                "sh",
+                                "-c",
+                                "timeout $0 \"$@\" || [ $? = 124 ]",
+                                Integer.toString(PEER_LIMIT_SECONDS),
                                 Parts.path("restic-0.18").toString(),
                                 "-r",
                                 commands.repository().resolve("volumes").toString(),
@@ -108,20 +112,22 @@ record FileHistoryBench(int files, int nights, RepositoryCommands commands) {
                 exitCode);
         Run first = ours.get();
         Run firstOfPeer = Run.of(peer, Map.of());
-        if (!first.output().contains(expected) || !firstOfPeer.output().contains(expected)) {
+        boolean isStopped = firstOfPeer.seconds() >= PEER_LIMIT_SECONDS;
+        if (!first.output().contains(expected)
+                || !(isStopped || firstOfPeer.output().contains(expected))) {
             throw new IllegalStateException(what + " has not found " + expected);
         }
         int runs = Integer.getInteger("jangada.runs", RUNS_PER_MEDIAN);
-        double theirs = firstOfPeer.seconds() > LONG_SECONDS
+        double theirs = isStopped
                 ? firstOfPeer.seconds()
                 : Median.of(runs, () -> Run.of(peer, Map.of()).seconds());
         double seconds = Median.of(runs, () -> ours.get().seconds());
         System.out.printf(
                 "| %s | %s | %s | %s | %s |%n",
                 what,
-                Median.seconds(theirs),
+                (isStopped ? "> " : "") + Median.seconds(theirs),
                 Median.seconds(seconds),
-                Median.ratio(seconds, theirs),
+                (isStopped ? "< " : "") + Median.ratio(seconds, theirs),
                 Median.megabytes((double) first.peakRss()));
     }
 

@@ -96,9 +96,9 @@ final class VolumeDataBench {
     }
 
     private void installPeers() throws IOException {
-        Files.copy(Parts.path("restic-0.18"), node.onDisk("/root/restic"));
+        Files.copy(Parts.path("restic-0.18"), node.whileRunning("/root/restic"));
         if (rustic.isPresent()) {
-            Files.copy(Path.of(rustic.get()), node.onDisk("/root/rustic"));
+            Files.copy(Path.of(rustic.get()), node.whileRunning("/root/rustic"));
         }
         Path key = folder.resolve("id_ed25519");
         SshServer.newKey(key, "ed25519", "");

@@ -183,6 +183,11 @@ public final class SystemdHost implements LabHost, AutoCloseable {
         return folder.resolve("disk").resolve(file.substring(1));
     }
 
+    /** A file as the running host sees it. Unlike {@link #onDisk}, this machine may change it. */
+    public Path whileRunning(String file) {
+        return Path.of("/proc/" + leader + "/root" + file);
+    }
+
     /** Fills its disk to the last block; it needs one of its own. */
     public void fillDisk() {
         // The second file takes what the first one, which is made at once, has left.
