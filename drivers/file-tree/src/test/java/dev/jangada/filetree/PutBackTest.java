@@ -76,7 +76,7 @@ final class PutBackTest {
 
         assertThat(lab.describe(volume)).filteredOn(isPutBack).isEqualTo(before);
         assertThat(list.write(lab.at(volume)).files()).as("when it is resumed").isZero();
-        list.takeBack(lab.at(volume));
+        assertThat(list.takeBack(lab.at(volume))).isEmpty();
         assertThat(lab.sh(volume, "find . -mindepth 1 | sort; cat edited").lines())
                 .containsExactly("./edited", "./kept", "new");
     }
@@ -117,7 +117,7 @@ final class PutBackTest {
         var host =
                 new FakeEventfulHost(lab.host).on("delete-unchanged", 0, 1, () -> lab.sh(volume, "echo own >dir/late"));
 
-        assertThatThrownBy(() -> list.takeBack(host.at(volume)))
+        assertThat(list.takeBack(host.at(volume)).orElseThrow())
                 .satisfies(hasProblem(TreeMessage.CHANGED_FILES_STAY, "node1", volume, 2L, "dir/early"));
 
         assertThat(contents(volume)).containsExactly("dir/early:own", "dir/late:own");
@@ -167,7 +167,7 @@ final class PutBackTest {
         assertThat(lab.sh(volume, "find . -type f -printf '%P %U\\n' | sort").lines())
                 .containsExactly("b 5", "web/a 33");
 
-        list.takeBack(target);
+        assertThat(list.takeBack(target)).isEmpty();
         assertThat(lab.sh(volume, "find . -mindepth 1")).isEqualTo("./web");
     }
 }

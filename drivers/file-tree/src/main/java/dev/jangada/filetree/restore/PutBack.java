@@ -9,9 +9,11 @@ import dev.jangada.filetree.capture.TreeBuilder;
 import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.filetree.remote.RemoteDirectory;
+import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.write.SnapshotWriter;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Adds backed-up entries to a directory that is in use, and takes them back. It never changes an entry that it has not written. The caller
@@ -87,10 +89,11 @@ public record PutBack(
     /**
      * Deletes what a tree from {@link #save} has added: the files that are unchanged, and the directories that are empty then.
      *
-     * @throws Problem at the end, if files have stayed
+     * @return what to tell about the files that have changed, and stay
+     * @throws Problem at the end, if others could not be deleted
      */
-    public void takeBack(HostDirectory target) {
-        new TakeBack(
+    public Optional<Problem> takeBack(HostDirectory target) {
+        return new TakeBack(
                         new Selection(trees.getLast(), paths),
                         tops(""),
                         RemoteDirectory.open(target, transfer),

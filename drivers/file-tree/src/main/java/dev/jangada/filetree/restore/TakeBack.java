@@ -10,6 +10,7 @@ import dev.jangada.filetree.remote.Listing;
 import dev.jangada.filetree.remote.RemoteDirectory;
 import dev.jangada.filetree.remote.User;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.Problem;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -18,6 +19,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Deletes what a {@link PutBack} has added to a directory that is in use. */
@@ -47,7 +49,8 @@ final class TakeBack {
         this.writers = Staging.writers(remote);
     }
 
-    void run() {
+    /** Returns what to tell about the files that stay because they have changed. */
+    Optional<Problem> run() {
         remote.sweep(Staging.PREFIX);
         // Deleting one name of a file changes its other hard links, which then need another pass.
         long before;
@@ -55,15 +58,19 @@ final class TakeBack {
             before = unchanged.count();
             pass();
         } while (!unchanged.isEmpty() && unchanged.count() != before);
-        PathSample stayed = unchanged.isEmpty() ? changed : unchanged;
-        if (!stayed.isEmpty()) {
-            throw remote.script()
-                    .problem(
-                            ExitCode.INCOMPLETE,
-                            unchanged.isEmpty() ? TreeMessage.CHANGED_FILES_STAY : TreeMessage.FILES_NOT_DELETED,
-                            stayed.count(),
-                            stayed.examples().getFirst());
+        if (!unchanged.isEmpty()) {
+            throw about(TreeMessage.FILES_NOT_DELETED, unchanged);
         }
+        return changed.isEmpty() ? Optional.empty() : Optional.of(about(TreeMessage.CHANGED_FILES_STAY, changed));
+    }
+
+    private Problem about(TreeMessage message, PathSample files) {
+        return remote.script()
+                .problem(
+                        ExitCode.INCOMPLETE,
+                        message,
+                        files.count(),
+                        files.examples().getFirst());
     }
 
     private void pass() {
