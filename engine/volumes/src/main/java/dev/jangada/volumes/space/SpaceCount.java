@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -178,6 +179,16 @@ final class SpaceCount {
 
     private Optional<String> exclusion(VolumeBackup newest, String path) {
         if (newest.summary().database().isPresent() || !path.matches("(?U)\\w[\\w ./@+-]*(?<! )|\\.[\\w./@+-]+")) {
+            return Optional.empty();
+        }
+        // The only directory of a volume, such as its subPath, is all its data.
+        var top = new HashSet<String>();
+        store.content(newest).files().list("", node -> {
+            if (top.size() < 2 && !node.name().equals("lost+found")) {
+                top.add(node.name());
+            }
+        });
+        if (top.equals(Set.of(path))) {
             return Optional.empty();
         }
         String current = store.record(newest)

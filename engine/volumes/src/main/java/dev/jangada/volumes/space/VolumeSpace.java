@@ -37,7 +37,7 @@ public record VolumeSpace(List<Namespace> namespaces) {
     /**
      * A path that makes the backups grow.
      *
-     * @param exclusion the annotation of the PVC that also excludes it, as {@code KEY=VALUE}; empty for a database, and if no pattern can name it
+     * @param exclusion the annotation of the PVC that also excludes it, as {@code KEY=VALUE}; empty for a database, for all data of a volume, and if no pattern can name it
      */
     public record Growth(String path, long dailyBytes, Optional<String> exclusion) {
 
