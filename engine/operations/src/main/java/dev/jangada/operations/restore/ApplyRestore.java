@@ -319,7 +319,10 @@ public final class ApplyRestore {
         // The source cluster's refusal says nothing about the backup, so it is no part of the evidence.
         Optional<Problem> shown = stopped.or(() -> notRetained);
         stopped.flatMap(_ -> notRetained).ifPresent(cluster.notices()::warn);
-        if (origin.isEmpty() || !hasOutcome) {
+        // The copy that an undo writes belongs to no backup.
+        boolean isUndo = data.filter(session -> session.backups().stream().anyMatch(VolumeBackup::isUndoCopy))
+                .isPresent();
+        if (origin.isEmpty() || !hasOutcome || isUndo) {
             return new Result(report, took, shown, false, Optional.empty());
         }
         try {
