@@ -29,7 +29,13 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
      * @param bytes the space that it uses if it was measured, else its capacity
      * @param database what its files reveal
      */
-    public record Content(Copy copy, long bytes, boolean isMeasured, Optional<Database> database) {}
+    public record Content(Copy copy, long bytes, boolean isMeasured, Optional<Database> database) {
+
+        /** Only the files of a volume that cannot be paused are searched, so its image counts too. */
+        public Optional<Database> anyDatabase() {
+            return database.or(copy::databaseByImage);
+        }
+    }
 
     /**
      * Looks at the volumes that are mounted or on a node's disk, and turns those that cannot be read there into gaps. Changes nothing.
@@ -79,8 +85,7 @@ public record VolumeSurvey(VolumePlan plan, List<Content> contents) {
             // Snapshots of two volumes are from two times.
             if (mayBeLive(plan, copy)
                     && (copy.consistency() == Consistency.LIVE || parts.getOrDefault(copy.group(), 0L) > 1)) {
-                content.database()
-                        .or(copy::databaseByImage)
+                content.anyDatabase()
                         .filter(database -> !(hasCommands && database.hasOwnMethod()))
                         .ifPresent(database -> found.put(
                                 copy.name(),
