@@ -47,8 +47,8 @@ rules:
   verbs: ["get", "create", "patch", "delete"]
 {{- $on := list "true" "yes" "on" "always" }}
 {{- $volumes := kindIs "map" $settings.volumes | ternary $settings.volumes dict }}
-{{- if or (has (lower (toString $volumes.hooks)) $on) (not (include "jangada.isOff" $volumes.databaseCommands)) }}
-# Database commands and hooks run in the Pods.
+{{- if or (has (lower (toString $volumes.hooks)) $on) (has (lower (toString $volumes.followWal)) $on) (not (include "jangada.isOff" $volumes.databaseCommands)) }}
+# Database commands, hooks and the reader of the write-ahead log run in the Pods.
 - apiGroups: [""]
   resources: ["pods/exec"]
   verbs: ["get", "create"]

@@ -23,6 +23,7 @@ public final class Bench {
             "incremental",
             "moment",
             "record",
+            "wal",
             "volumes",
             "volume-data",
             "volume-restore",
@@ -117,6 +118,7 @@ public final class Bench {
                         root,
                         application,
                         scratch);
+            case "wal" -> WalBench.run(or(sizes, 15).getFirst(), jangada, scratch);
             case "volume-restore" -> VolumeRestoreBench.run(jangada, scratch);
             case "outage" -> OutageBench.run(or(sizes, 100).getFirst(), root, application, scratch);
             case "move" -> MoveBench.run(or(sizes, 500, 5_000), jangada, scratch);

@@ -76,6 +76,10 @@ final class BucketUser {
     }
 
     Run runWith(Path launcher, String... words) {
+        return Run.of(command(launcher, words), Map.of());
+    }
+
+    List<String> command(Path launcher, String... words) {
         var command = new ArrayList<>(List.of(
                 "env",
                 "-i",
@@ -84,7 +88,7 @@ final class BucketUser {
                 launcher.toString()));
         command.addAll(List.of(words));
         command.add("--config=" + folder.resolve("jangada.yaml"));
-        return Run.of(command, Map.of());
+        return command;
     }
 
     /** Takes a backup, which must have so many volumes and at least so many new bytes. */

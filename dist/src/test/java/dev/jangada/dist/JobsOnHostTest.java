@@ -27,11 +27,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -111,6 +113,50 @@ final class JobsOnHostTest {
         user.succeeds("backup", "verify", "latest", "--volumes");
         assertNothingIsLeft(storage);
         lab.deleteNamespace(storage);
+    }
+
+    /** Only the recorder uses SSH, to reach etcd. */
+    @Test
+    void postgresGetsItsLogThroughAJob(@TempDir Path folder) throws IOException {
+        JobsWorkstation user = JobsWorkstation.withBucket(lab, "moment", folder, s3);
+        var database = new Postgres(lab, "moment");
+        database.create("local-path");
+        database.startLoad();
+        database.query("CREATE TABLE marks (n int)");
+        sshd("start");
+        user.use("ssh", "followWal: true, ");
+        user.succeeds("backup", "create");
+        Process recorder = user.start("backup", "record");
+        Instant moment;
+        try {
+            awaitLog(user);
+            database.query("INSERT INTO marks VALUES (1)");
+            moment = Instant.now();
+            database.query("DROP TABLE marks");
+            awaitLog(user);
+        } finally {
+            recorder.destroy();
+            recorder.onExit().join();
+            sshd("stop");
+        }
+        user.use("jobs", "");
+
+        user.succeeds("volumes", "restore", Postgres.CLAIM, "-n", "moment", "--from=backup:@" + moment, "--yes");
+
+        assertThat(database.ordersOnceRunning()).isPositive();
+        assertThat(database.query("TABLE marks")).isEqualTo("1");
+        lab.deleteNamespace("moment");
+    }
+
+    private void awaitLog(JobsWorkstation user) {
+        String now = Instant.now().plusSeconds(1).toString();
+        Pattern stored = Pattern.compile("\"restorable\" ?: true,\\s+\"storedUpTo\" ?: \"(.*)\"");
+        Wait.until(
+                TIMEOUT,
+                () -> stored.matcher(user.run("status", "--output=json").stdout())
+                        .results()
+                        .anyMatch(found -> found.group(1).compareTo(now) > 0),
+                () -> new LabException("the log is not stored"));
     }
 
     /** With a bucket, the worker in the Job reads the staged data; with a directory, this machine does. */

@@ -200,6 +200,7 @@ final class SettingValues {
                 Optional.of(span(VOLUMES_MAX_PAUSE)).filter(_ -> pauses),
                 pauses && !Boolean.FALSE.equals(value(VOLUMES_PAUSE_TOGETHER)),
                 !Boolean.FALSE.equals(value(VOLUMES_DATABASE_COMMANDS)),
+                as(VOLUMES_FOLLOW_WAL, Boolean.class),
                 Boolean.TRUE.equals(value(VOLUMES_HOOKS)),
                 !Boolean.FALSE.equals(value(VOLUMES_SNAPSHOTS)),
                 as(VOLUMES_BANDWIDTH, ByteRate.class).stream()

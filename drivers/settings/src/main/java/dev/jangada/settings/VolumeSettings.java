@@ -19,6 +19,7 @@ import java.util.OptionalLong;
  * @param maxPause how long a Pod may be paused; empty if it may not be
  * @param pauseTogether whether several Pods of a namespace may be paused at once
  * @param databaseCommands whether built-in commands may run in the Pod of a database
+ * @param followWal whether the recorder stores the write-ahead log of PostgreSQL; empty if the settings do not say
  * @param hooks whether hooks and dumps in annotations may run
  * @param snapshots whether CSI snapshots are used where the driver has them
  * @param bandwidth the limit for all volumes together, in bytes per second
@@ -41,6 +42,7 @@ public record VolumeSettings(
         Optional<Duration> maxPause,
         boolean pauseTogether,
         boolean databaseCommands,
+        Optional<Boolean> followWal,
         boolean hooks,
         boolean snapshots,
         OptionalLong bandwidth,
@@ -65,6 +67,16 @@ public record VolumeSettings(
         excludeStorageClasses = List.copyOf(excludeStorageClasses);
         excludePaths = List.copyOf(excludePaths);
         allowHostPaths = List.copyOf(allowHostPaths);
+    }
+
+    /** Whether the recorder stores the write-ahead log of PostgreSQL. */
+    public boolean followsWal() {
+        return enabled && followWal.orElse(false);
+    }
+
+    /** Whether some volume data expires even if the cluster has no retention rules. */
+    public boolean hasOwnRetention() {
+        return applications.hasRetention() || followWal.isPresent();
     }
 
     /** Whether scheduled runs back up volumes. */

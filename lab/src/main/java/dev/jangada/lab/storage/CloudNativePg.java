@@ -13,7 +13,12 @@ import java.util.function.Supplier;
  * The real CloudNativePG operator, from its release manifest, and a database {@code db} of two instances with accounts that always add up
  * to the same sum.
  */
-public record CloudNativePg(VolumeLab lab) {
+public record CloudNativePg(VolumeLab lab, boolean hasWalVolume) {
+
+    /** With one volume for each instance. */
+    public CloudNativePg(VolumeLab lab) {
+        this(lab, false);
+    }
 
     /** The namespace of the operator. */
     public static final String NAMESPACE = "cnpg-system";
@@ -76,7 +81,7 @@ public record CloudNativePg(VolumeLab lab) {
                   stopDelay: 20
                   storage: {size: 1Gi}
                   postgresql: {parameters: {jit: "off"}}
-                """.formatted(POSTGRES_IMAGE);
+                """.formatted(POSTGRES_IMAGE) + (hasWalVolume ? "  walStorage: {size: 1Gi}\n" : "");
         // The Service of the webhook gets its endpoint a moment after the Pod is ready.
         Wait.until(
                 READY_TIMEOUT,

@@ -9,6 +9,7 @@ import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.operations.continuous.RecordChanges;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import java.time.Clock;
 import java.util.concurrent.Callable;
@@ -58,6 +59,12 @@ final class BackupRecordCommand implements Callable<Integer> {
             created.manifest().warnings().forEach(terminal::warn);
             created.lockLeftBehind().ifPresent(terminal::warn);
             created.manifest().gaps().forEach(gap -> terminal.note(CommandMessage.GAP, gap.name(), gap.problem()));
+        }
+
+        @Override
+        public synchronized void note(LocalizedMessage event) {
+            terminal.line(Terminal.printable(terminal.text(event)));
+            terminal.flush();
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.jangada.cli.repository;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.backup.verify.LossKind;
 import dev.jangada.cli.access.RepositoryAccessOptions;
 import dev.jangada.cli.common.ByteProgress;
 import dev.jangada.cli.common.Jangada;
@@ -135,11 +136,11 @@ final class RepositoryCheckCommand implements Callable<Integer> {
             jangada.terminal().say(RepositoryCommandMessage.CHECK_ONLY_VOLUMES);
             jangada.terminal().out().flush();
         } else {
-            text(result.outer(), VolumeCatalog.EMPTY, advice);
+            text(result.outer(), result, advice);
         }
         result.volumes()
                 .filter(part -> !part.report().isIntact() || result.missing().isEmpty())
-                .ifPresent(part -> text(part, result.volumeBackups(), advice));
+                .ifPresent(part -> text(part, result, advice));
     }
 
     private PackSelection packs() {
@@ -164,7 +165,7 @@ final class RepositoryCheckCommand implements Callable<Integer> {
         throw new Problem(ExitCode.USAGE, RepositoryCommandMessage.SUBSET_BAD, subset);
     }
 
-    private void text(CheckRepository.Part part, VolumeCatalog volumes, CheckAdvice advice) {
+    private void text(CheckRepository.Part part, CheckRepository.Result result, CheckAdvice advice) {
         String location = part.location();
         CheckReport report = part.report();
         Terminal terminal = jangada.terminal();
@@ -173,8 +174,12 @@ final class RepositoryCheckCommand implements Callable<Integer> {
             terminal.paragraph(sentence(terminal, finding, isIndexWhole));
         }
         for (AffectedSnapshot snapshot : report.affected()) {
-            volumes.byId(snapshot.id())
+            result.volumeBackups()
+                    .byId(snapshot.id())
                     .ifPresent(volume -> terminal.say(VolumeDataMessage.AFFECTED_VOLUME, volume.name()));
+            result.open()
+                    .nameOf(LossKind.WAL, snapshot.id())
+                    .ifPresent(volume -> terminal.say(VolumeDataMessage.AFFECTED_WAL, volume));
             printAffected(terminal, snapshot);
         }
         if (report.isIntact() && !report.archived().snapshots().isEmpty()) {

@@ -51,6 +51,9 @@ final class DataText {
             String consistency = pausedAt.getOrDefault(files.time(), 0L) > 1
                     ? terminal.text(RestoreCommandMessage.RESTORE_DATA_TOGETHER, files.consistency())
                     : files.consistency();
+            if (files.replay().isPresent()) {
+                consistency = terminal.text(RestoreCommandMessage.RESTORE_DATA_WITH_WAL, files.consistency());
+            }
             table.row(List.of(
                     Terminal.printable(entry.target().path()),
                     terminal.size(files.bytes()),

@@ -3,13 +3,29 @@ package dev.jangada.cli.status;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.backup.status.RecorderStatus;
+import dev.jangada.backup.status.WalStatus;
 import dev.jangada.kube.model.Json;
 import java.time.Instant;
+import java.util.List;
 
 /** The recorded changes in the JSON of a status. */
 final class RecorderJson {
 
     private RecorderJson() {}
+
+    static ArrayNode of(List<WalStatus.Database> databases) {
+        ArrayNode array = Json.mapper().createArrayNode();
+        for (WalStatus.Database database : databases) {
+            ObjectNode json = array.addObject()
+                    .put("volume", database.volume())
+                    .put(
+                            "restorable",
+                            database.storedUpTo().isPresent()
+                                    && database.withoutBackupSince().isEmpty());
+            database.storedUpTo().ifPresent(time -> json.put("storedUpTo", time.toString()));
+        }
+        return array;
+    }
 
     static ObjectNode of(RecorderStatus recorder, Instant now) {
         ObjectNode json = Json.object()

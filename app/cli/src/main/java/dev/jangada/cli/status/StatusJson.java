@@ -78,6 +78,10 @@ final class StatusJson {
         status.backups()
                 .flatMap(BackupStatus::recorder)
                 .ifPresent(recorder -> json.set("recorder", RecorderJson.of(recorder, status.at())));
+        status.backups()
+                .map(backups -> backups.wal().databases())
+                .filter(databases -> !databases.isEmpty())
+                .ifPresent(databases -> json.set("wal", RecorderJson.of(databases)));
         status.backups().flatMap(BackupStatus::volumes).ifPresent(volumes -> json.set("volumes", volumes(volumes)));
         status.backups()
                 .map(BackupStatus::drills)

@@ -17,6 +17,7 @@ import dev.jangada.backup.status.FindingType;
 import dev.jangada.backup.status.RecorderStatus;
 import dev.jangada.backup.status.StatusFinding;
 import dev.jangada.backup.status.VolumeStatus;
+import dev.jangada.backup.status.WalStatus;
 import dev.jangada.cli.evidence.EvidenceFormat;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.cli.terminal.TextTable;
@@ -293,6 +294,7 @@ final class StatusText {
                 .filter(entry -> !drills.lastPassed().equals(Optional.of(entry)))
                 .ifPresent(entry -> row(StatusCommandMessage.LAST_REHEARSED, rehearsed(entry)));
         backups.recorder().ifPresent(recorder -> recorder(recorder, now));
+        backups.wal().databases().forEach(database -> followedLog(database, now));
         backups.volumes()
                 .ifPresent(volumes -> row(
                         StatusCommandMessage.LAST_VOLUMES,
@@ -352,6 +354,22 @@ final class StatusText {
                 recorder.proof()
                         .map(proof -> TimeFormat.text(proof.begun()) + ": " + EvidenceFormat.verdict(terminal, proof))
                         .orElse(none));
+    }
+
+    private void followedLog(WalStatus.Database database, Instant now) {
+        String volume = Terminal.printable(database.volume());
+        row(
+                StatusCommandMessage.WAL_STORED,
+                database.storedUpTo()
+                        .map(time -> terminal.text(
+                                database.withoutBackupSince().isEmpty()
+                                        ? StatusCommandMessage.WAL_STORED_FACT
+                                        : StatusCommandMessage.WAL_AWAITS_BACKUP,
+                                volume,
+                                time,
+                                Duration.ofSeconds(
+                                        Math.max(0, Duration.between(time, now).toSeconds()))))
+                        .orElseGet(() -> volume + ": " + terminal.text(StatusCommandMessage.NONE)));
     }
 
     /** A recorder that was killed looks like an idle one until its next write is due, so "just now" would claim too much. */

@@ -2,6 +2,7 @@ package dev.jangada.cli.volumes;
 
 import dev.jangada.lab.LabException;
 import dev.jangada.lab.Wait;
+import dev.jangada.lab.storage.Postgres;
 import dev.jangada.lab.storage.VolumeLab;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Installs the Pods of {@code usual-workloads.yaml} in one namespace, gives them data, and damages it. */
@@ -31,6 +33,26 @@ record UsualWorkloads(VolumeLab lab) {
                 for pair in postgres=postgresql postgres=spilo-15 databases=mariadb databases=mongodb applications=mysql applications=redis applications=rabbitmq; do
                   ctr --namespace k8s.io images tag "lab.test/${pair%=*}:1" "lab.test/${pair#*=}:1"
                 done""");
+        create(_ -> true);
+        // The Pod keeps the container, as if a webhook had added it.
+        lab.kubectl(
+                "patch",
+                "statefulset/vaultwarden",
+                "-n",
+                NAMESPACE,
+                "--patch={\"spec\": {\"template\": {\"spec\": {\"initContainers\": null}}}}");
+        fill();
+    }
+
+    /** Only {@code postgresql} and its standby {@code postgresql-read}, without data. The cluster has a Pod network and PostgreSQL's image. */
+    void installPostgres() throws IOException {
+        var _ = lab.cluster()
+                .host("node1")
+                .shell("ctr --namespace k8s.io images tag " + Postgres.IMAGE + " lab.test/postgresql:1");
+        create(part -> part.startsWith("StatefulSet postgresql"));
+    }
+
+    private void create(Predicate<String> isWanted) throws IOException {
         lab.apply(
                 NAMESPACE,
                 "{apiVersion: v1, kind: Secret, metadata: {name: passwords}, stringData: {password: %s}}"
@@ -47,20 +69,13 @@ record UsualWorkloads(VolumeLab lab) {
                                     "{readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}")
                             .split("---\n# ", -1))
                     .skip(1)
-                    .forEach(this::create);
+                    .filter(isWanted)
+                    .forEach(this::createOne);
         }
         awaitReady();
-        // The Pod keeps the container, as if a webhook had added it.
-        lab.kubectl(
-                "patch",
-                "statefulset/vaultwarden",
-                "-n",
-                NAMESPACE,
-                "--patch={\"spec\": {\"template\": {\"spec\": {\"initContainers\": null}}}}");
-        fill();
     }
 
-    private void create(String part) {
+    private void createOne(String part) {
         String[] head = part.lines().findFirst().orElseThrow().split(" ", -1);
         String claim = "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}";
         boolean isSet = head[0].equals("StatefulSet");

@@ -100,6 +100,7 @@ public enum Setting implements Message {
     VOLUMES_PAUSE_TOGETHER("volumes.pauseTogether", ValueType.SWITCH, "false", "true"),
     VOLUMES_MAX_PAUSE("volumes.maxPause", ValueType.TIME_SPAN, "2s", "5s"),
     VOLUMES_DATABASE_COMMANDS("volumes.databaseCommands", ValueType.SWITCH, "false", "true"),
+    VOLUMES_FOLLOW_WAL("volumes.followWal", ValueType.SWITCH, "true", "false"),
     VOLUMES_HOOKS("volumes.hooks", ValueType.SWITCH, "true", "false"),
     VOLUMES_SNAPSHOTS("volumes.snapshots", ValueType.AUTO_SWITCH, "false", "true"),
     VOLUMES_IMAGES("volumes.images", ValueType.SWITCH_OR_AUTO, "true", "auto"),

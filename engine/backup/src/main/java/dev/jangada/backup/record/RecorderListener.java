@@ -3,6 +3,7 @@ package dev.jangada.backup.record;
 import dev.jangada.backup.create.CreatedBackup;
 import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.storage.mvcc.Change;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import java.util.List;
 
@@ -27,6 +28,9 @@ public interface RecorderListener {
 
     /** The recent files were folded, which happens every hour. */
     default void folded() {}
+
+    /** Something else has happened that belongs in the log. */
+    default void note(LocalizedMessage event) {}
 
     /** Something has gone wrong, and the recorder goes on. A failure that lasts is reported once. */
     default void warn(Problem warning) {}

@@ -43,6 +43,7 @@ import java.util.stream.Collectors;
  * @param restores the last restores from them
  * @param recorder the recorded changes, if there are any
  * @param recorderUnknown why it is unknown whether there are
+ * @param wal the write-ahead log of PostgreSQL, if a recorder is expected
  * @param volumes the volume backups, if there are any or the settings ask for them
  * @param drills the drills
  * @param holds the open holds, those that need attention first
@@ -61,6 +62,7 @@ public record BackupStatus(
         RestoreHistory restores,
         Optional<RecorderStatus> recorder,
         Optional<Problem> recorderUnknown,
+        WalStatus wal,
         Optional<VolumeStatus> volumes,
         DrillStatus drills,
         List<Hold> holds,
@@ -91,6 +93,7 @@ public record BackupStatus(
                 RestoreHistory.NONE,
                 /* recorder= */ Optional.empty(),
                 /* recorderUnknown= */ Optional.empty(),
+                WalStatus.NONE,
                 /* volumes= */ Optional.empty(),
                 DrillStatus.NONE,
                 /* holds= */ List.of(),
@@ -159,6 +162,7 @@ public record BackupStatus(
                 RestoreHistory.of(evidence, cluster, all),
                 recorder,
                 recorderUnknown,
+                isRecorderExpected ? reader.wal(repository, snapshots) : WalStatus.NONE,
                 reader.volumes().of(repository, snapshots, time, evidence.last(Kind.VOLUMES, cluster)),
                 DrillStatus.of(new EvidenceStore(repository), DrillHistory.of(evidence), all, reader, now),
                 List.copyOf(open),

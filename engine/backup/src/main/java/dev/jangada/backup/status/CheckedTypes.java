@@ -68,6 +68,9 @@ record CheckedTypes(StatusRequest order, ClusterStatus status) {
             // A command on another machine may lack the settings that have the copies.
             return isWholeCluster() || !order.setup().copies().files().isEmpty();
         }
+        if (type == FindingType.WAL_BEHIND && status.has(FindingType.RECORDER_BEHIND)) {
+            return false;
+        }
         if (type == FindingType.POST_HOOK_PENDING) {
             return !status.has(FindingType.POST_HOOKS_UNKNOWN);
         }

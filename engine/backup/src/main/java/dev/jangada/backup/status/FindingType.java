@@ -207,6 +207,11 @@ public enum FindingType {
             degraded(BACKUPS).unknown().notifies(Topic.RECORDER, "change-log").of(Layer.CONTINUOUS_BACKUP)),
     RECORDER_STOPPED(note(BACKUPS)),
     RECORDER_GAPS(note(BACKUPS)),
+    WAL_NOT_FOLLOWED(degraded(BACKUPS).notifies(Topic.RECORDER, "wal").of(Layer.CONTINUOUS_BACKUP)),
+    WAL_BEHIND(degraded(BACKUPS).notifies(Topic.RECORDER, "wal").of(Layer.CONTINUOUS_BACKUP)),
+    WAL_WITHOUT_BACKUP(degraded(BACKUPS).notifies(Topic.RECORDER, "wal").of(Layer.CONTINUOUS_BACKUP)),
+    WAL_NEEDS_RESTART(degraded(BACKUPS).notifies(Topic.RECORDER, "wal").of(Layer.CONTINUOUS_BACKUP)),
+    WAL_NOT_SET_UP(note(BACKUPS)),
 
     // Drills
     DRILL_FAILED(

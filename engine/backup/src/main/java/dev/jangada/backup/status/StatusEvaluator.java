@@ -130,7 +130,8 @@ final class StatusEvaluator {
                     restore.source(),
                     seconds(restore.began()),
                     order.next().line("jangada", "restore", "resume", restore.id()),
-                    order.next().line("jangada", "restore", "remove", restore.id(), "--force"));
+                    order.next().line("jangada", "restore", "remove", restore.id(), "--force"),
+                    order.next().line("jangada", "restore", "undo", restore.id()));
         }
     }
 
@@ -316,6 +317,9 @@ final class StatusEvaluator {
                 .forEach(server -> add(FindingType.SERVER_TOKEN, server.tokenFault()));
 
         backups.recorder().ifPresent(recorder -> findings.addAll(RecorderFindings.of(recorder, now, order.next())));
+        if (backups.recorder().filter(recorder -> !recorder.isBehind(now)).isPresent()) {
+            findings.addAll(backups.wal().findings(now, order.next()));
+        }
         backups.volumes()
                 .ifPresent(volumes -> findings.addAll(
                         VolumeFindings.of(volumes, backups.time().now(), order.next())));

@@ -118,6 +118,11 @@ public record StatusRequest(
             return VolumeStatus.Reader.NONE;
         }
 
+        /** Reads the state of the write-ahead log of PostgreSQL. */
+        default WalStatus wal(Repository repository, Map<Id, Snapshot> snapshots) {
+            return WalStatus.NONE;
+        }
+
         /** The maximum age of the newest drill that passed; empty if no drills are scheduled. */
         default Optional<AgeLimit> drillMaxAge() {
             return Optional.empty();

@@ -9,6 +9,8 @@ public enum LossKind {
     BACKUP("backup", true),
     /** A snapshot or a recent file of a change log. The next snapshot inherits the damage. */
     CHANGES("changes", false),
+    /** A snapshot with the write-ahead log of a database. */
+    WAL("wal", false),
     /** An audit record. */
     AUDIT_RECORD("audit-record", true),
     /** The record of a run of volume backups. */

@@ -90,8 +90,16 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
 
     /** Whether a snapshot has a loss of a kind. */
     public boolean has(LossKind kind, Id snapshot) {
+        return nameOf(kind, snapshot).isPresent();
+    }
+
+    /** What a snapshot with a loss of a kind belongs to. */
+    public Optional<String> nameOf(LossKind kind, Id snapshot) {
         String id = snapshot.toString();
-        return losses.stream().anyMatch(loss -> loss.id().equals(id) && LossKind.of(loss) == kind);
+        return losses.stream()
+                .filter(loss -> loss.id().equals(id) && LossKind.of(loss) == kind)
+                .map(KnownDamage.Loss::name)
+                .findFirst();
     }
 
     /** Whether some of the volume data that a restore from a backup uses is damaged or missing. */
@@ -137,6 +145,7 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
         Message message = switch (kind) {
             case BACKUP, ARCHIVED_BACKUP -> VerifyMessage.LOST_BACKUPS;
             case CHANGES -> VerifyMessage.LOST_CHANGES;
+            case WAL -> VerifyMessage.LOST_WAL;
             case AUDIT_RECORD -> VerifyMessage.LOST_AUDIT_RECORDS;
             case VOLUME_RUN -> VerifyMessage.LOST_VOLUME_RUNS;
             case VOLUME_BACKUP -> VerifyMessage.LOST_VOLUME_BACKUPS;
@@ -151,7 +160,8 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
                 : Optional.of(LocalizedMessage.of(message, names.size(), some(names)));
     }
 
-    static String some(List<String> names) {
+    /** The first few of some names. */
+    public static String some(List<String> names) {
         return names.stream()
                 .limit(MAX_NAMED)
                 .collect(Collectors.joining(", ", "", names.size() > MAX_NAMED ? ", …" : ""));

@@ -5,6 +5,7 @@ import dev.jangada.backup.record.RecorderListener;
 import dev.jangada.backup.record.RecorderState;
 import dev.jangada.etcd.client.Endpoint;
 import dev.jangada.etcd.storage.mvcc.Change;
+import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import java.util.List;
 
@@ -34,6 +35,11 @@ record Listeners(List<RecorderListener> all) implements RecorderListener {
     @Override
     public void folded() {
         all.forEach(RecorderListener::folded);
+    }
+
+    @Override
+    public void note(LocalizedMessage event) {
+        all.forEach(listener -> listener.note(event));
     }
 
     @Override

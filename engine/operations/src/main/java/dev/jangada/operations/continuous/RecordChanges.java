@@ -30,6 +30,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Records the changes of a cluster in its repository. Only one recorder of a cluster runs for each user of a machine. */
 public final class RecordChanges {
@@ -95,8 +96,14 @@ public final class RecordChanges {
             var monitoring = new Monitoring(cluster, name, repository, notifier);
             var incidents =
                     new IncidentNotifier(cluster, () -> ChangeLog.open(repository, name), notifier, reports::incident);
-            return new Recorder(repository, request, new Listeners(List.of(listener, monitoring, incidents, reports)))
-                    .run();
+            try (WalFollowing wal = cluster.settings().volumes().followsWal()
+                    ? new WalFollowing(cluster, name, repository, notifier, listener, clock)
+                    : null) {
+                List<RecorderListener> all = Stream.concat(
+                                Stream.of(listener, monitoring, incidents, reports), Stream.ofNullable(wal))
+                        .toList();
+                return new Recorder(repository, request, new Listeners(all)).run();
+            }
         }
     }
 

@@ -56,7 +56,8 @@ final class DrillTarget implements AutoCloseable {
                 output,
                 image -> volumes.images(cluster.notices()::warn)
                         .filter(images -> images.has(image))
-                        .isPresent()));
+                        .isPresent(),
+                volumes::describe));
         List<String> left = drill.awaitEarlierVolumes();
         if (!left.isEmpty()) {
             throw new Problem(ExitCode.FAILED, DrillOperationMessage.DRILL_VOLUMES_LEFT, String.join(" ", left));

@@ -10,14 +10,18 @@ import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.StoredData;
 import dev.jangada.volumes.drill.DatabaseCopy;
 import dev.jangada.volumes.drill.StoredWorkload;
 import dev.jangada.volumes.drill.WorkloadMessage;
 import dev.jangada.volumes.exec.AttachedProgram;
 import dev.jangada.volumes.restore.NeededDumps;
+import dev.jangada.volumes.restore.VolumeRestoreMessage;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Runs a program of the user on the database of a backup, which is started beside production as in a drill, and removed afterwards.
@@ -37,8 +41,12 @@ public record QueryDatabase(
 
     /** Is told what happens before the program runs. */
     public interface Listener {
-        /** The files or the dump that will be read. If this throws, nothing is created. */
-        void onData(VolumeBackup data);
+        /**
+         * The files or the dump that will be read. If this throws, nothing is created.
+         *
+         * @param logUntil present if the server also replays its log
+         */
+        void onData(VolumeBackup data, Optional<Instant> logUntil);
 
         void onStep(LocalizedMessage step);
 
@@ -58,7 +66,7 @@ public record QueryDatabase(
         var _ = SourceVolumes.requireBackup(source);
         SourceOpener sources = cluster.sources();
         try (SharedRepository.Lease repository = sources.repository()) {
-            SourceVolumes volumes = SourceVolumes.find(cluster.moments(), repository.repository(), source);
+            SourceVolumes volumes = SourceVolumes.findWithLog(cluster.moments(), repository.repository(), source);
             // The warnings follow when it is known which data is used.
             VolumeBackup named =
                     volumes.require(volumes.name(volume, cluster.api().namespace()), _ -> {});
@@ -67,6 +75,9 @@ public record QueryDatabase(
                             .insteadOf(named)
                             .orElse(named)
                     : named;
+            volumes.logFlaw(data).ifPresent(flaw -> {
+                throw flaw.with(ExitCode.REFUSED);
+            });
             SourceName.StoredBackup origin = volumes.sourceOf(named);
             try (ObjectSource objects = sources.open(origin.at().isEmpty() ? origin : substitute(volumes))) {
                 StoredWorkload workload = WorkloadCheck.stored(objects, volumes).values().stream()
@@ -79,7 +90,8 @@ public record QueryDatabase(
                                 named.name().toString(),
                                 copyCommand(named, origin)));
                 warn(volumes, data.hasFiles() ? List.copyOf(workload.files().values()) : List.of(data));
-                listener.onData(data);
+                StoredData planned = volumes.describe(data);
+                listener.onData(data, planned.replay().map(_ -> planned.time()));
                 return run(volumes, objects, workload, data, streams, listener);
             } catch (Problem problem) {
                 if (!problem.is(WorkloadMessage.COPY_NOT_STARTED)) {
@@ -120,7 +132,9 @@ public record QueryDatabase(
     }
 
     private void warn(SourceVolumes volumes, List<VolumeBackup> used) {
-        volumes.warnings(used).forEach(cluster.notices()::warn);
+        volumes.warnings(used).stream()
+                .filter(warning -> !warning.is(VolumeRestoreMessage.WAL_REPLAYED))
+                .forEach(cluster.notices()::warn);
         used.stream()
                 .filter(backup -> backup.warnings() > 0)
                 .flatMap(backup -> volumes.store().record(backup).warnings().stream())

@@ -18,6 +18,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.volumes.drill.StoredWorkload;
 import dev.jangada.volumes.drill.WorkloadDrill;
+import dev.jangada.volumes.restore.DatabaseMoments;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,9 @@ import java.util.stream.Stream;
 
 /** The part of a drill that starts the data of workloads in the running cluster. */
 final class WorkloadCheck {
+
+    /** Enough to show that the stored log of a database continues its backup, and little enough for each night. */
+    private static final Duration REPLAYED_LOG = Duration.ofHours(1);
 
     private final Cluster cluster;
     private final DrillOptions options;
@@ -102,7 +106,10 @@ final class WorkloadCheck {
     }
 
     private void drill(ObjectSource objects, Repository repository, Backup backup) {
-        SourceVolumes volumes = SourceVolumes.of(objects).orElseThrow();
+        SourceVolumes own = SourceVolumes.of(objects).orElseThrow();
+        SourceVolumes volumes = own.databases().isPresent()
+                ? own
+                : own.withLog(new DatabaseMoments.Target(backup.time().plus(REPLAYED_LOG), false));
         Map<String, StoredWorkload> stored = stored(objects, volumes);
         List<WorkloadRecord> history = new DrillSchedule(repository, backup.cluster()).workloads();
         List<StoredWorkload> chosen = options.workloads().inTurn(List.copyOf(stored.keySet()), history).stream()

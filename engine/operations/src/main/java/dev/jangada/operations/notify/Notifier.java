@@ -291,6 +291,11 @@ public final class Notifier implements AutoCloseable {
         announce(Topic.GAP, "gap-" + from.toEpochMilli(), what, Optional.empty());
     }
 
+    /** The same for the write-ahead log of a volume. */
+    public void gap(String volume, Instant from, LocalizedMessage what) {
+        announce(Topic.GAP, "gap-" + from.toEpochMilli() + "-" + volume, what, Optional.empty());
+    }
+
     private void announce(Topic topic, String id, LocalizedMessage what, Optional<String> command) {
         Outbox messages = outbox;
         if (messages != null) {

@@ -39,6 +39,8 @@ record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
     /** The subject for what the recorder reports about itself. A status resolves it only if the recorder is switched off. */
     static final String RECORDER = "recorder";
 
+    private static final String WAL = "wal";
+
     /** The code that the recorder also uses about itself, so that its problem is notified once. */
     static final String RECORDER_BEHIND = "behind";
 
@@ -172,6 +174,14 @@ record StatusChecks(Cluster cluster, ClusterStatus status, Locale locale) {
                             .orElseThrow()
                             .unprotected()
                             .keySet();
+        }
+        if (subject.equals(WAL)) {
+            return "wal: "
+                    + findings.stream()
+                            .map(finding -> finding.sentence().localized().arguments().stream()
+                                    .limit(1)
+                                    .toList())
+                            .toList();
         }
         if (first == FindingType.VOLUME_GAPS) {
             return "gaps: "

@@ -1,7 +1,5 @@
 package dev.jangada.operations.recover;
 
-import dev.jangada.backup.Backups;
-import dev.jangada.backup.format.Backup;
 import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.kube.model.Coverage;
 import dev.jangada.kube.model.KubeObject;
@@ -11,7 +9,6 @@ import dev.jangada.kube.model.Selection;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.restore.DumpCommands;
 import dev.jangada.operations.source.ChosenMoment;
-import dev.jangada.operations.source.NewestData;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.Problem;
@@ -46,7 +43,7 @@ final class BackupPvcs implements AutoCloseable {
     /** All objects that the recovery restores. */
     private final ObjectSource objects;
 
-    private final String dataOf;
+    private final DataChoice dataOf;
     private final SourceVolumes volumes;
     private final Map<VolumeName, VolumeBackup> stored;
     private final Set<VolumeName> missing;
@@ -56,18 +53,13 @@ final class BackupPvcs implements AutoCloseable {
     private BackupPvcs(
             ObjectSource backup,
             ObjectSource objects,
-            Function<SourceVolumes, String> later,
+            Function<SourceVolumes, DataChoice> later,
             HostConnections connections) {
         this.backup = backup;
         this.objects = objects;
         SourceVolumes own = SourceVolumes.of(backup).orElseThrow();
         this.dataOf = later.apply(own);
-        this.volumes = dataOf.isEmpty()
-                ? own
-                : SourceVolumes.withDataOf(
-                        own.repository(),
-                        own.backup().orElseThrow(),
-                        new Backups(own.repository()).find(dataOf, own.cluster()));
+        this.volumes = dataOf.applyTo(own);
         this.stored = volumes.all();
         // Older data never takes the place of missing data unless the user chooses it.
         this.missing = volumes.missing();
@@ -90,14 +82,14 @@ final class BackupPvcs implements AutoCloseable {
     /**
      * Opens a backup, or a moment after it.
      *
-     * @param later returns the ID of a later backup whose volume data is used, or nothing
+     * @param later chooses the volume data
      * @param connections stay open when this is closed
      * @throws Problem if its objects or the list of volume backups cannot be read
      */
     static BackupPvcs open(
             Cluster cluster,
             SourceName.StoredBackup name,
-            Function<SourceVolumes, String> later,
+            Function<SourceVolumes, DataChoice> later,
             HostConnections connections) {
         ObjectSource backup = cluster.sources().open(name);
         ObjectSource objects = backup;
@@ -113,16 +105,9 @@ final class BackupPvcs implements AutoCloseable {
         }
     }
 
-    /** The ID of the backup that has newer volume data than a source; empty if none has. */
-    static String newest(SourceVolumes source) {
-        Backup own = source.backup().orElseThrow();
-        Backup last = NewestData.lastBackup(source.repository(), own);
-        return last.equals(own) ? "" : last.id().toString();
-    }
-
     /** What a plan stores, so that a resumed recovery writes the same data. */
     PlannedVolume planned(BoundVolume volume, String host, VolumeAction action) {
-        return new PlannedVolume(volume.name().toString(), host, action, dataOf);
+        return new PlannedVolume(volume.name().toString(), host, action, dataOf.text());
     }
 
     private static boolean hasAllVolumes(Coverage coverage) {

@@ -13,6 +13,7 @@ import dev.jangada.recovery.volumes.PlannedVolume;
 import dev.jangada.recovery.volumes.RecoveredData;
 import dev.jangada.recovery.volumes.VolumeAction;
 import dev.jangada.recovery.volumes.VolumeData;
+import dev.jangada.restore.StoredData;
 import dev.jangada.volumes.images.ImageImport;
 import dev.jangada.volumes.images.ImageList;
 import dev.jangada.volumes.images.StoredImages;
@@ -81,7 +82,7 @@ final class LostVolumes implements VolumeData {
                 host,
                 directory.path(),
                 volume,
-                pvcs.files(volume).orElseThrow());
+                pvcs.volumes().describe(pvcs.files(volume).orElseThrow()));
     }
 
     private NodeHost host(BoundVolume volume) {
@@ -216,8 +217,9 @@ final class LostVolumes implements VolumeData {
 
     private RecoveredData.StoredFiles describe(VolumeBackup backup, String source) {
         VolumeName name = backup.name();
+        StoredData planned = pvcs.volumes().describe(backup);
         return new RecoveredData.StoredFiles(
-                backup.time(),
+                planned.replay().isPresent() ? planned.time() : backup.time(),
                 backup.summary().bytes(),
                 backup.summary().consistency().code(),
                 cluster.hints()

@@ -59,11 +59,11 @@ final class RecoverySources implements SourceFiles, AutoCloseable {
 
     @Override
     public Optional<VolumeData> volumes(String source, String dataOf, HostConnections hosts) {
-        return open(source, _ -> dataOf, hosts).map(VolumeData.class::cast);
+        return open(source, _ -> DataChoice.parse(dataOf), hosts).map(VolumeData.class::cast);
     }
 
     private synchronized Optional<LostVolumes> open(
-            String source, Function<SourceVolumes, String> dataOf, HostConnections hosts) {
+            String source, Function<SourceVolumes, DataChoice> dataOf, HostConnections hosts) {
         return SourceName.parse(source) instanceof SourceName.StoredBackup name
                 ? Optional.of(opened.computeIfAbsent(
                         source, _ -> new LostVolumes(cluster, BackupPvcs.open(cluster, name, dataOf, hosts), source)))
@@ -80,8 +80,7 @@ final class RecoverySources implements SourceFiles, AutoCloseable {
         }
         VolumeFindings findings;
         try {
-            Optional<LostVolumes> lost =
-                    open(plan.source().get(), volumes -> isNewest(request) ? BackupPvcs.newest(volumes) : "", hosts);
+            Optional<LostVolumes> lost = open(plan.source().get(), volumes -> DataChoice.of(request, volumes), hosts);
             if (lost.isEmpty()) {
                 return plan;
             }
@@ -115,11 +114,6 @@ final class RecoverySources implements SourceFiles, AutoCloseable {
                         new VolumeFindings(extended.volumes(), images.summary().bytes(), List.of(), List.of()),
                         StepType.withImages(extended.steps())))
                 .orElse(extended);
-    }
-
-    private static boolean isNewest(RecoverRequest request) {
-        return request.from().stream()
-                .allMatch(from -> SourceName.parse(from) instanceof SourceName.StoredBackup name && name.isNewest());
     }
 
     private synchronized Optional<VolumeBackup> images(String source) {

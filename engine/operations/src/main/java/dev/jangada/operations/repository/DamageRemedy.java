@@ -95,7 +95,7 @@ public record DamageRemedy(Step step, List<String> ids, Optional<String> otherCl
                 && !has(result.open(), LossKind.BACKUP)) {
             steps.add(of(Step.PRUNE_RECORDS));
         }
-        if (isOuter && has(result.open(), LossKind.CHANGES)) {
+        if (has(result.open(), isOuter ? LossKind.CHANGES : LossKind.WAL)) {
             steps.add(of(Step.AWAIT_EXPIRY));
         }
         return steps.isEmpty() ? List.of(of(Step.BACK_UP)) : steps;

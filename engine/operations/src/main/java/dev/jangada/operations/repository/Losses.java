@@ -20,6 +20,7 @@ import dev.jangada.repository.format.KnownDamage;
 import dev.jangada.repository.format.Snapshot;
 import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.wal.WalStream;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -71,7 +72,7 @@ final class Losses {
             case VOLUME_RUNS ->
                 snapshot.filter(found -> found.tags().contains(Repository.VOLUME_RUN_TAG))
                         .map(_ -> LossKind.VOLUME_RUN.loss(id, cluster, id.brief()));
-            case VOLUME_BACKUPS -> Optional.empty();
+            case VOLUME_BACKUPS, WAL -> Optional.empty();
         };
     }
 
@@ -93,10 +94,18 @@ final class Losses {
                 ? Map.of()
                 : catalog.volumes(Optional.empty()).all().stream()
                         .collect(Collectors.toMap(VolumeBackup::id, volume -> volume));
+        Map<Id, Snapshot> documents = volumes.keySet()
+                        .containsAll(affected.stream().map(AffectedSnapshot::id).toList())
+                ? Map.of()
+                : catalog.repository().nested().orElseThrow().snapshots().all((_, _) -> {});
         for (AffectedSnapshot snapshot : affected) {
             VolumeBackup volume = volumes.get(snapshot.id());
             if (volume == null) {
-                losses.add(other(snapshot, directory));
+                losses.add(Optional.ofNullable(documents.get(snapshot.id()))
+                        .flatMap(document -> WalStream.of(document.tags()))
+                        .map(log -> LossKind.WAL.loss(
+                                snapshot.id(), snapshot.host(), log.volume().toString()))
+                        .orElseGet(() -> other(snapshot, directory)));
             } else {
                 damaged.add(volume);
                 losses.add(LossKind.VOLUME_BACKUP.loss(

@@ -21,9 +21,11 @@ import dev.jangada.repository.copy.CopiedSnapshot;
 import dev.jangada.repository.copy.CopyResult;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.maintenance.VolumeNeeds;
+import dev.jangada.volumes.restore.StoredPostgres;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeRuns;
+import dev.jangada.volumes.wal.WalCopy;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -90,6 +92,7 @@ final class Transfer {
             case VOLUME_RUNS -> this::runs;
             case BACKUPS -> this::backups;
             case AUDIT_RECORDS -> this::auditRecords;
+            case WAL -> this::wal;
             case CHANGE_LOG ->
                 () -> catalog.recordedClusters().stream()
                         .filter(name -> isAll && whose.map(name::equals).orElse(true))
@@ -219,6 +222,26 @@ final class Transfer {
             case VERIFY -> entry.good();
             case VOLUMES, COPY, DAMAGE -> false;
         };
+    }
+
+    private void wal() {
+        List<String> clusters = catalog.volumes(whose).all().stream()
+                .filter(volume -> isAll && StoredPostgres.mayBeIn(volume))
+                .map(volume -> volume.origin().cluster())
+                .distinct()
+                .toList();
+        for (String cluster : clusters) {
+            skipped.addAll(WalCopy.run(
+                    source,
+                    target,
+                    cluster,
+                    ids -> copy(
+                            source.nested().orElseThrow(),
+                            target.nestedRepository().createLike(source),
+                            ids,
+                            _ -> {},
+                            reportTo(skipped, UpkeepMessage.WAL_NOT_COPIED))));
+        }
     }
 
     private void changes(String cluster) {

@@ -10,6 +10,7 @@ import dev.jangada.restore.Plan;
 import dev.jangada.restore.PlanEntry;
 import dev.jangada.restore.PlannedData;
 import dev.jangada.volumes.restore.NodeVolumes;
+import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeStore;
 import java.util.ArrayList;
@@ -43,9 +44,9 @@ final class MissingPacks {
         StoredPacks packs = repository.nested().orElseThrow().storedPacks();
         for (PlanEntry entry : overwritten) {
             PlannedData data = entry.data().orElseThrow();
-            StoredTree files = store.content(
-                            NodeVolumes.require(catalog, data.files().orElseThrow()))
-                    .files();
+            VolumeBackup backup = NodeVolumes.require(catalog, data.files().orElseThrow());
+            NodeVolumes.requireLog(store, backup, data.files().orElseThrow(), packs);
+            StoredTree files = store.content(backup).files();
             var lost = new LongAdder();
             (data.paths().isEmpty() ? List.of("") : data.paths())
                     .stream()

@@ -7,6 +7,7 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.Cluster;
+import dev.jangada.operations.source.PointInTime;
 import dev.jangada.operations.source.SourceMessage;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
@@ -166,7 +167,13 @@ final class OverwriteDraft {
         if (replaces) {
             pvcs.workloads().forEach(this::noteOtherReplicas);
         }
-        String source = volumes.sourceOf(newest).toString();
+        String source = overwrites.stream()
+                .flatMap(each -> each.data().files().stream())
+                .filter(files -> files.replay().isPresent())
+                .findFirst()
+                .map(files -> new SourceName.StoredBackup("", Optional.of(new PointInTime.Time(files.time()))))
+                .orElseGet(() -> volumes.sourceOf(newest))
+                .toString();
         var planner = new OverwritePlanner(live, cluster.restores().key(), /* refusesDangers= */ !isForced);
         return PlannedRestore.ofItself(
                 cluster.restores(),

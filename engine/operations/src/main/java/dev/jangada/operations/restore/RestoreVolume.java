@@ -114,7 +114,9 @@ public record RestoreVolume(
         var _ = SourceVolumes.requireBackup(from);
         try (var opened = new OpenSources()) {
             Repository repository = opened.add(cluster.repository().open());
-            SourceVolumes volumes = SourceVolumes.find(cluster.moments(), repository, from);
+            SourceVolumes volumes = paths.isEmpty()
+                    ? SourceVolumes.findWithLog(cluster.moments(), repository, from)
+                    : SourceVolumes.find(cluster.moments(), repository, from);
             var warnings = new ArrayList<Problem>();
             VolumeBackup backup = backup(volumes, warnings::add);
             // The plan has these as notes.
@@ -155,7 +157,7 @@ public record RestoreVolume(
         var _ = SourceVolumes.requireBackup(from);
         try (var opened = new OpenSources()) {
             Repository repository = opened.add(cluster.repository().open());
-            SourceVolumes volumes = SourceVolumes.find(cluster.moments(), repository, from);
+            SourceVolumes volumes = SourceVolumes.findWithLog(cluster.moments(), repository, from);
             var draft = new OverwriteDraft(
                     cluster, from, volumes, opened.add(cluster.sources().openLive(to)), namespace, isForced);
             for (String pvc : draft.select(set)) {
@@ -176,7 +178,7 @@ public record RestoreVolume(
 
     /** The volume backup, with the size of the selected paths. */
     private static StoredData selectedData(SourceVolumes volumes, VolumeBackup backup, List<String> paths) {
-        StoredData all = NodeVolumes.describe(backup.id(), backup.summary());
+        StoredData all = volumes.describe(backup);
         if (paths.isEmpty()) {
             return all;
         }

@@ -25,7 +25,6 @@ import dev.jangada.volumes.database.DatabaseWarning;
 import dev.jangada.volumes.exec.RestoreHooks;
 import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.pause.PauseWarning;
-import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.restore.UnfitCopies;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
 import dev.jangada.volumes.restore.VolumeRestoreWarning;
@@ -104,9 +103,7 @@ final class SourceData implements VolumeBackups {
 
     @Override
     public Optional<StoredData> find(ObjectKey pvc) {
-        return backup(pvc)
-                .filter(VolumeBackup::hasFiles)
-                .map(backup -> NodeVolumes.describe(backup.id(), backup.summary()));
+        return backup(pvc).filter(VolumeBackup::hasFiles).map(volumes::describe);
     }
 
     @Override

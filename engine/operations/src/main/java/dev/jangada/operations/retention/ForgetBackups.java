@@ -35,6 +35,7 @@ import dev.jangada.repository.record.RecordOfSnapshots;
 import dev.jangada.volumes.maintenance.VolumeForgetter;
 import dev.jangada.volumes.maintenance.VolumeRemoval;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.wal.WalExpiry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -103,7 +104,7 @@ public final class ForgetBackups {
         private boolean includes(DataKind kind) {
             return switch (kind) {
                 case BACKUPS, CHANGE_LOG, AUDIT_RECORDS -> this != ONLY_VOLUMES;
-                case VOLUME_RUNS, VOLUME_BACKUPS -> this != WITHOUT_VOLUMES;
+                case VOLUME_RUNS, VOLUME_BACKUPS, WAL -> this != WITHOUT_VOLUMES;
             };
         }
     }
@@ -128,6 +129,7 @@ public final class ForgetBackups {
     private final List<Backup> namedBackups = new ArrayList<>();
     private final List<VolumeBackup> namedVolumes = new ArrayList<>();
     private final List<Problem> announced = new ArrayList<>();
+    private List<WalExpiry> logs = List.of();
     private RetentionPolicy policy;
     private Optional<String> whose = Optional.empty();
     private RetentionPlan backups = NO_BACKUPS;
@@ -193,6 +195,9 @@ public final class ForgetBackups {
                 announced.addAll(forgetter.announce(policy));
                 return forgetter.plan(policy);
             });
+        }
+        if (request.scope().includes(DataKind.WAL)) {
+            logs = volumePlanner().logs(whose, volumes);
         }
     }
 
@@ -376,6 +381,7 @@ public final class ForgetBackups {
             requireNoNewUse();
         }
         warnings.addAll(VolumeForgetter.execute(repository, volumes));
+        logs.forEach(log -> log.execute().ifPresent(warnings::add));
         if (request.ids().isEmpty()) {
             ExpiredData.add(catalog, backups.removedIds(), volumes);
         }

@@ -18,10 +18,14 @@ import dev.jangada.volumes.maintenance.OwnRules;
 import dev.jangada.volumes.maintenance.VolumeForgetter;
 import dev.jangada.volumes.maintenance.VolumeNeeds;
 import dev.jangada.volumes.maintenance.VolumeRemoval;
+import dev.jangada.volumes.restore.StoredPostgres;
 import dev.jangada.volumes.schedule.VolumeRules;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
+import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeRuns;
+import dev.jangada.volumes.wal.WalCatalog;
+import dev.jangada.volumes.wal.WalExpiry;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -113,6 +117,36 @@ final class VolumeRemovalPlanner {
                 keep.uses(name),
                 recordedUntil,
                 TrustedTime.of(now, all, savedAt));
+    }
+
+    /** What expires of the write-ahead log of each cluster that has had PostgreSQL. Nothing does while a volume backup is unreadable. */
+    List<WalExpiry> logs(Optional<String> whose, VolumeRemoval volumes) {
+        return catalog.volumes(whose).all().stream()
+                .filter(volume -> StoredPostgres.mayBeIn(volume)
+                        && catalog.volumes(whose).damaged().isEmpty())
+                .map(volume -> volume.origin().cluster())
+                .distinct()
+                .map(name -> WalExpiry.plan(
+                        WalCatalog.read(catalog.repository(), name),
+                        new VolumeCatalog(
+                                volumes.kept().stream()
+                                        .filter(volume ->
+                                                volume.origin().cluster().equals(name))
+                                        .toList(),
+                                List.of()),
+                        oldestMoment(name)))
+                .toList();
+    }
+
+    /** The oldest moment that stays, or that an unfinished operation may restore. */
+    private Instant oldestMoment(String name) {
+        Stream<Instant> recorded = catalog.moments(name).stream()
+                .flatMap(point -> point.window().flatMap(this::afterExpiry).stream())
+                .map(window -> window.first().time());
+        Stream<Instant> used = new KeepRules(
+                        catalog.repository(), catalog.snapshots(), Map.of(), Optional.of(name), now, unstored)
+                .uses(name).stream().map(use -> use.backup().time());
+        return Stream.concat(recorded, used).reduce(now, (one, other) -> one.isBefore(other) ? one : other);
     }
 
     private static VolumeNeeds needs(Stream<RestorePoint> points) {

@@ -249,7 +249,7 @@ final class CopySteps implements PartSteps {
         RetentionPolicy policy = ConfiguredRetention.nightly(copy.retention());
         ForgetBackups.Result backups = forget(policy, ForgetBackups.Scope.WITHOUT_VOLUMES, heldInSource());
         var warnings = new ArrayList<>(backups.warnings());
-        if (!policy.isEmpty() || cluster.settings().volumes().applications().hasRetention()) {
+        if (!policy.isEmpty() || cluster.settings().volumes().hasOwnRetention()) {
             warnings.addAll(
                     forget(policy, ForgetBackups.Scope.ONLY_VOLUMES, Set.of()).warnings());
         }

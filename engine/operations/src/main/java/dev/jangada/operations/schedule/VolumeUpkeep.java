@@ -46,10 +46,7 @@ record VolumeUpkeep(
                         Step.FORGET,
                         new UnlessAppendOnly(
                                 policy.isEmpty()
-                                                && !cluster.settings()
-                                                        .volumes()
-                                                        .applications()
-                                                        .hasRetention()
+                                                && !cluster.settings().volumes().hasOwnRetention()
                                         ? Due.NEVER
                                         : schedule.forget()::isDue,
                                 repository),

@@ -13,6 +13,7 @@ import dev.jangada.problem.Problem;
 import dev.jangada.settings.Settings;
 import dev.jangada.settings.VolumeJobSettings;
 import dev.jangada.settings.table.Setting;
+import dev.jangada.volumes.database.Postgresql;
 import dev.jangada.volumes.plan.VolumeSurvey;
 import dev.jangada.volumes.worker.WorkerStorage;
 import java.util.ArrayList;
@@ -62,8 +63,16 @@ record SetupVolumes(
             }
         }
         List<VolumeSurvey.Content> databases = survey.contents().stream()
-                .filter(content -> content.database().isPresent())
+                .filter(content -> content.anyDatabase().isPresent())
                 .toList();
+        if (cluster.settings()
+                        .volumes()
+                        .followWal()
+                        .orElse(cluster.settings().volumes().databaseCommands())
+                && databases.stream().anyMatch(content -> content.anyDatabase().orElseThrow() instanceof Postgresql)) {
+            section.put(Setting.VOLUMES_FOLLOW_WAL.word(), true);
+            notes.add(LocalizedMessage.of(SetupMessage.FOLLOW_WAL));
+        }
         if (!databases.isEmpty() && ConfiguredRules.of(cluster.settings()).isEmpty()) {
             notes.add(LocalizedMessage.of(
                     SetupMessage.COULD_BE_HOURLY,

@@ -94,7 +94,7 @@ final class BackupSourceOpener {
                         (backup, _) -> backup.time().isAfter(moment.time()))
                 : Optional.empty();
         if (newer.isEmpty()) {
-            return objects(repository, backups, moment, name.isNewest());
+            return objects(repository, backups, moment, name);
         }
         ObjectSource source = stored(repository, backups, newer.get(), SourceName.StoredBackup.LATEST);
         moment.close();
@@ -103,7 +103,7 @@ final class BackupSourceOpener {
 
     private ObjectSource stored(
             SharedRepository.Lease repository, Backups backups, Backup backup, SourceName.StoredBackup name) {
-        var origin = new ClusterStateSource.Origin(repository.repository(), backup, name.isNewest());
+        var origin = new ClusterStateSource.Origin(repository.repository(), backup, name);
         OptionalLong revision = name.revision();
         if (revision.isPresent()) {
             return new EtcdFileSource(
@@ -121,7 +121,8 @@ final class BackupSourceOpener {
                 source, Optional.of(origin), new PartialObjectsReport(notices, true), repository::close);
     }
 
-    private ObjectSource objects(SharedRepository.Lease repository, Backups backups, Moment moment, boolean isLatest) {
+    private ObjectSource objects(
+            SharedRepository.Lease repository, Backups backups, Moment moment, SourceName.StoredBackup name) {
         Backup backup = moment.base().backup();
         warnIfPartial(backup);
         MomentSource source = IntactBase.read(
@@ -134,7 +135,7 @@ final class BackupSourceOpener {
         return ChosenMoment.of(moment)
                 .label(new BackupObjects(
                         source,
-                        Optional.of(new ClusterStateSource.Origin(repository.repository(), backup, isLatest)),
+                        Optional.of(new ClusterStateSource.Origin(repository.repository(), backup, name)),
                         new PartialObjectsReport(notices, true),
                         () -> {
                             moment.close();

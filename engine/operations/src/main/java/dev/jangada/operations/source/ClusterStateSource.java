@@ -15,13 +15,13 @@ public interface ClusterStateSource extends ForwardingSource {
      * The backup that the objects come from.
      *
      * @param repository the repository that has it; open as long as the source
-     * @param isLatest whether the user has asked for the newest state, which includes the newest data of each volume
+     * @param name what the user has asked for. That decides which volume data belongs to the objects
      */
-    record Origin(Repository repository, Backup backup, boolean isLatest) {
+    record Origin(Repository repository, Backup backup, SourceName.StoredBackup name) {
 
         /** A backup that was named. */
         public Origin(Repository repository, Backup backup) {
-            this(repository, backup, false);
+            this(repository, backup, new SourceName.StoredBackup(backup.id().toString()));
         }
     }
 

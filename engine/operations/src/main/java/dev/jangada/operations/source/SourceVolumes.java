@@ -21,9 +21,12 @@ import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
+import dev.jangada.restore.StoredData;
 import dev.jangada.volumes.images.StoredImages;
 import dev.jangada.volumes.maintenance.MissingVolumes;
+import dev.jangada.volumes.restore.DatabaseMoments;
 import dev.jangada.volumes.restore.NeededDumps;
+import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.restore.UnfitCopies;
 import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.store.AsOf;
@@ -35,6 +38,7 @@ import dev.jangada.volumes.store.VolumeHolds;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun;
 import dev.jangada.volumes.store.VolumeStore;
+import dev.jangada.volumes.wal.WalCatalog;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -61,6 +65,7 @@ import java.util.stream.Stream;
  * @param catalog all volume backups of the source's cluster
  * @param asOf which of them belong to the source
  * @param base for a moment, the backup before it. Its data is used for a volume that had none by then. With newer data than the objects, their backup
+ * @param databases present if PostgreSQL gets its log too, which only a restore of whole volumes does
  */
 public record SourceVolumes(
         Repository repository,
@@ -68,19 +73,68 @@ public record SourceVolumes(
         Optional<String> cluster,
         VolumeCatalog catalog,
         AsOf asOf,
-        Optional<Backup> base) {
+        Optional<Backup> base,
+        Optional<DatabaseMoments> databases) {
 
     /** The data of an open source; empty for a cluster, a dump or an etcd file, which have none. */
     public static Optional<SourceVolumes> of(ObjectSource source) {
         return source.as(ClusterStateSource.class)
                 .flatMap(ClusterStateSource::origin)
                 .map(origin -> of(
-                        origin.repository(),
-                        origin.backup(),
-                        ChosenMoment.of(source)
-                                .map(SourceVolumes::asOf)
-                                .orElseGet(() -> new AsOf.OfBackup(origin.backup())),
-                        origin.isLatest()));
+                                origin.repository(),
+                                origin.backup(),
+                                ChosenMoment.of(source)
+                                        .map(SourceVolumes::asOf)
+                                        .orElseGet(() -> new AsOf.OfBackup(origin.backup())),
+                                origin.name().isNewest())
+                        .withLog(origin.name(), origin.name().isNewest()));
+    }
+
+    /** As {@link #find}, for a restore of whole volumes. Over a database that still exists, {@code latest} means its last backup. */
+    public static SourceVolumes findWithLog(MomentFinder moments, Repository repository, SourceName source) {
+        SourceName.StoredBackup name = requireBackup(source);
+        return find(moments, repository, source)
+                .withLog(name, name.isNewest() && name.at().isPresent());
+    }
+
+    private SourceVolumes withLog(SourceName.StoredBackup name, boolean isNewest) {
+        if (isNewest) {
+            return withLog(DatabaseMoments.Target.NEWEST);
+        }
+        if (!(asOf instanceof AsOf.Time(Instant ofRevision))) {
+            return this;
+        }
+        // A moment has the time of its last change in etcd, and a database can have committed since.
+        Instant time = name.at().orElse(null) instanceof PointInTime.Time(Instant asked) ? asked : ofRevision;
+        return withLog(new DatabaseMoments.Target(time, true));
+    }
+
+    /** The same volumes, with the log of their databases up to another moment. */
+    public SourceVolumes withLog(DatabaseMoments.Target target) {
+        return new SourceVolumes(
+                repository,
+                store,
+                cluster,
+                catalog,
+                asOf,
+                base,
+                cluster.map(name -> new DatabaseMoments(
+                        store, () -> WalCatalog.read(repository, name), target, () -> all().values())));
+    }
+
+    /** A volume backup of this source, as a plan stores it. */
+    public StoredData describe(VolumeBackup backup) {
+        StoredData files = NodeVolumes.describe(backup.id(), backup.summary());
+        return replayed(backup).map(log -> files.with(log.replay(), log.time())).orElse(files);
+    }
+
+    private Optional<DatabaseMoments.Replayed> replayed(VolumeBackup backup) {
+        return databases.flatMap(moments -> moments.replayed(backup));
+    }
+
+    /** Why the database in a volume would be older than the moment. */
+    public Optional<Problem> logFlaw(VolumeBackup backup) {
+        return databases.flatMap(moments -> new ReplayNotes(this, moments).flaw(backup));
     }
 
     /** @param isLatest whether the user has asked for the newest state, so that newer data than that of the source counts */
@@ -100,7 +154,8 @@ public record SourceVolumes(
                 found.cluster,
                 NewestData.withoutBrokenSets(found.catalog, found.store, objects, last),
                 found.asOf,
-                Optional.of(objects));
+                Optional.of(objects),
+                Optional.empty());
     }
 
     /** Without recorded changes, the newest moment is a backup. */
@@ -183,7 +238,7 @@ public record SourceVolumes(
                         .filter(volume -> others.stream().noneMatch(volume.origin()::belongsTo))
                         .toList(),
                 stored.damaged());
-        return new SourceVolumes(repository, store, cluster, catalog, asOf, base);
+        return new SourceVolumes(repository, store, cluster, catalog, asOf, base, Optional.empty());
     }
 
     /** The data of one volume. */
@@ -236,7 +291,9 @@ public record SourceVolumes(
 
     /** Warns about the {@link #flaws} of volume backups, and about data of another time than the user may expect. */
     public List<Problem> warnings(Collection<VolumeBackup> volumes) {
-        var warnings = new ArrayList<>(aboutTime(volumes));
+        var warnings = new ArrayList<>(aboutTime(
+                volumes.stream().filter(volume -> replayed(volume).isEmpty()).toList()));
+        databases.ifPresent(moments -> warnings.addAll(new ReplayNotes(this, moments).of(volumes)));
         List<String> inherited = volumes.stream()
                 .filter(volume -> !(asOf instanceof AsOf.OfBackup(Backup backup)
                         && volume.origin().belongsTo(backup)))
@@ -263,6 +320,11 @@ public record SourceVolumes(
         var unfit = new HashMap<VolumeName, Problem>();
         UnfitCopies.find(store, volumes).stream()
                 .filter(UnfitCopies.Finding::isFlaw)
+                // The log takes all replicas to the same place.
+                .filter(finding -> finding.warning() != VolumeRestoreWarning.STANDBY_AHEAD
+                        || volumes.stream()
+                                .anyMatch(volume -> finding.volumes().contains(volume.name())
+                                        && replayed(volume).isEmpty()))
                 .forEach(finding -> {
                     var problem = new Problem(null, ExitCode.DONE, finding.message());
                     finding.volumes().forEach(name -> unfit.put(name, problem));
@@ -304,6 +366,7 @@ public record SourceVolumes(
                             dump.name().toString(),
                             sourceOf(dump).toString())));
             Optional.ofNullable(unfit.get(volume.name())).ifPresent(warnings::add);
+            logFlaw(volume).ifPresent(warnings::add);
             if (!warnings.isEmpty()) {
                 flaws.put(volume.name(), warnings);
             }

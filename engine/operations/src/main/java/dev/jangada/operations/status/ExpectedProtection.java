@@ -17,6 +17,7 @@ import dev.jangada.backup.status.ReportedRun;
 import dev.jangada.backup.status.Setup;
 import dev.jangada.backup.status.StatusRequest.BackupsReader;
 import dev.jangada.backup.status.VolumeStatus;
+import dev.jangada.backup.status.WalStatus;
 import dev.jangada.notify.outbox.Outbox;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.access.ConfiguredRules;
@@ -219,6 +220,11 @@ public final class ExpectedProtection {
             @Override
             public List<Hold> holds(Repository repository, Map<Id, Snapshot> snapshots) {
                 return Holds.list(repository, snapshots, name);
+            }
+
+            @Override
+            public WalStatus wal(Repository repository, Map<Id, Snapshot> snapshots) {
+                return WalStatusReader.read(cluster.settings().volumes(), repository, snapshots, name);
             }
 
             @Override

@@ -49,6 +49,12 @@ class ModelTest extends SimulatedLives {
     }
 
     @Test
+    @Tag("release")
+    void theGuaranteesHoldForTheLogOfADatabase() {
+        liveAll(1, _ -> live(FIRST_SEED, FIRST_SEED, FollowedDatabase::play));
+    }
+
+    @Test
     void theGuaranteesHoldForImages() {
         String names = System.getProperty("jangada.model.episodes", "BROKEN_SSH|DAMAGED_FILE|COPIES|MIGRATION");
         List<Episode> episodes = Stream.concat(

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param pvc {@code NAMESPACE/NAME}
  * @param host empty if its node is unknown, or has no host
- * @param dataOf the ID of a later backup than the source, whose volume data is restored; empty for the source
+ * @param dataOf names later volume data than that of the source, which is restored instead; empty for none
  */
 public record PlannedVolume(String pvc, String host, VolumeAction action, String dataOf) {
 

@@ -44,6 +44,21 @@ public record DatabaseContainer(DatabaseServer database, KubeObject pod, Contain
         }
     }
 
+    /** Where the container sees a path of a PVC; empty if it does not mount that part. */
+    public Optional<String> pathOf(ClaimPath stored) {
+        List<String> names = StoredTree.names(stored.path());
+        return AnnotatedPod.of(pod)
+                .mounts()
+                .filter(mount -> mount.container().equals(container.name())
+                        && mount.claim().equals(Optional.of(stored.claim()))
+                        && Collections.indexOfSubList(names, StoredTree.names(mount.subPath())) == 0)
+                .findFirst()
+                .map(mount -> mount.path() + "/"
+                        + String.join(
+                                "/",
+                                names.subList(StoredTree.names(mount.subPath()).size(), names.size())));
+    }
+
     /** Where an absolute path of the container is stored; empty if that is not in a PVC. */
     Optional<ClaimPath> locate(String path) {
         List<String> names = StoredTree.names(path);

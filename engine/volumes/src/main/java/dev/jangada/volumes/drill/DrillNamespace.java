@@ -10,6 +10,7 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.sanitize.DrillNamespaces;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.StoredData;
 import dev.jangada.restore.VolumeAccess;
 import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.mount.HelperPodSpec;
@@ -68,7 +69,10 @@ final class DrillNamespace implements AutoCloseable {
     /** Creates everything, with the backed-up files in the volumes, and returns how long that took. */
     Duration createWithFiles() {
         long begun = System.nanoTime();
-        create(workload.bytes());
+        create(workload.files().values().stream()
+                .map(context.planned())
+                .mapToLong(StoredData::bytes)
+                .sum());
         workload.files().forEach(this::fill);
         return Duration.ofNanos(System.nanoTime() - begun);
     }
@@ -146,8 +150,10 @@ final class DrillNamespace implements AutoCloseable {
     /** Writes the backup of a PVC into its copy. That keeps the volume mounted, so it stops with the Pod. */
     private void fill(String claim, VolumeBackup backup) {
         VolumeAccess.OpenVolume volume = Objects.requireNonNull(volumes.get(claim));
+        StoredData files = context.planned().apply(backup);
         Watched.by(Objects.requireNonNull(pod)::requireNotDeleted)
-                .run(() -> volume.write(NodeVolumes.describe(backup.id(), backup.summary()), List.of(), (_, _) -> {}));
+                .run(() -> volume.write(files, List.of(), (_, _) -> {}));
+        files.replay().filter(log -> log.bytes() > 0).ifPresent(log -> statements.replayed(log.bytes(), files.time()));
     }
 
     /** Cuts the network of the Pod, and lets its containers start. */

@@ -12,6 +12,7 @@ import dev.jangada.problem.Remark;
 import dev.jangada.volumes.drill.WorkloadVerdict.Past;
 import dev.jangada.volumes.drill.WorkloadVerdict.Reach;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,6 +144,11 @@ final class Statements {
                 how == WorkloadMessage.FILES_STARTED ? bytes : 0,
                 took);
         reach = Reach.STARTED;
+    }
+
+    /** The server has got its log, and replays it when it starts. */
+    void replayed(long bytes, Instant until) {
+        details.add(LocalizedMessage.of(WorkloadMessage.WITH_WAL, new ByteSize.Argument(bytes), until));
     }
 
     /** The files are restored and verified, but nothing has started with them. */

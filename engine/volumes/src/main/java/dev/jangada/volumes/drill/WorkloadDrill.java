@@ -13,6 +13,7 @@ import dev.jangada.kube.model.Selection;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
+import dev.jangada.restore.StoredData;
 import dev.jangada.volumes.database.LoadableDump;
 import dev.jangada.volumes.mount.Leftovers;
 import dev.jangada.volumes.mount.NodeHosts;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Restores the data of workloads into temporary namespaces, starts and checks it there, and removes everything. Not thread-safe. */
@@ -57,6 +59,7 @@ public final class WorkloadDrill {
      * @param objects the backup
      * @param hasAllObjects whether an object that the backup lacks was missing in the cluster
      * @param output receives logs and the output of commands, which may contain secrets
+     * @param planned what a volume gets for its backup
      */
     public record Context(
             VolumeApi api,
@@ -67,7 +70,8 @@ public final class WorkloadDrill {
             boolean hasAllObjects,
             Path stateFolder,
             Consumer<String> output,
-            Predicate<String> isImageStored) {}
+            Predicate<String> isImageStored,
+            Function<VolumeBackup, StoredData> planned) {}
 
     /**
      * The result for one workload.

@@ -5,7 +5,6 @@ import dev.jangada.restore.VolumeAccess;
 import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.mount.VolumePath;
-import dev.jangada.volumes.store.VolumeBackup;
 import java.util.HashMap;
 import java.util.List;
 
@@ -27,7 +26,7 @@ public final class LostDirectory {
             NodeHost host,
             String path,
             BoundVolume volume,
-            VolumeBackup backup) {
+            StoredData backup) {
         system.check(volume.volume().name(), path, host.kubeletRoot());
         this.files = new VolumeFiles(
                 storage,
@@ -35,7 +34,7 @@ public final class LostDirectory {
                 new VolumePath(host, path, /* isMountPoint= */ false, /* isBlock= */ false),
                 volume.pvc(),
                 volume.volume());
-        this.backup = NodeVolumes.describe(backup.id(), backup.summary());
+        this.backup = backup;
         var _ = files.checkTarget(this.backup);
     }
 

@@ -18,6 +18,7 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
+import dev.jangada.repository.check.StoredPacks;
 import dev.jangada.repository.format.Id;
 import dev.jangada.restore.PlannedData;
 import dev.jangada.restore.RestoredKinds;
@@ -36,6 +37,7 @@ import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeStore;
 import dev.jangada.volumes.store.VolumeSummary;
+import dev.jangada.volumes.wal.WalCatalog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -130,6 +132,28 @@ public final class NodeVolumes implements VolumeAccess {
                 .map(files -> store.content(require(catalog, files)).files())
                 .toList();
         return new PutBack(trees, data.paths(), additions.suffix(), additions.skipsExisting(), transfer);
+    }
+
+    /** Empty if a plan adds no log to a backup. */
+    static Optional<ReplayFiles> replayFiles(VolumeStore store, VolumeBackup backup, StoredData planned) {
+        return planned.replay()
+                .filter(replay -> replay.from() < replay.to())
+                .map(replay -> ReplayFiles.of(
+                        WalCatalog.read(store.outer(), backup.origin().cluster()),
+                        backup.name(),
+                        store.content(backup).files(),
+                        replay));
+    }
+
+    /**
+     * Checks that the storage has the log that a plan adds to a backup.
+     *
+     * @throws Problem if it does not
+     */
+    public static void requireLog(VolumeStore store, VolumeBackup backup, StoredData planned, StoredPacks packs) {
+        replayFiles(store, backup, planned)
+                .ifPresent(log -> log.chain()
+                        .requireStored(log.replay().from(), log.replay().to(), packs));
     }
 
     /** A volume backup as a plan stores it. */

@@ -18,6 +18,7 @@ import dev.jangada.filetree.restore.WrittenTree;
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.kube.model.KubeObject;
+import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.NodeType;
@@ -33,6 +34,7 @@ import dev.jangada.volumes.mover.RestoreTask;
 import dev.jangada.volumes.mover.VolumeLocation;
 import dev.jangada.volumes.plan.PathExclusions;
 import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.PostgresIdentity;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeContent;
 import dev.jangada.volumes.store.VolumeMethod;
@@ -56,6 +58,8 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
 
     /** With a mount point after it, the file by which an administrator confirms that its disk is gone. A reboot removes it. */
     private static final String NO_DISK_PREFIX = "/run/jangada-no-disk";
+
+    private static final int READ = 04;
 
     private NodeVolumes.Storage storage;
     private final Map<String, CapturedTree> savedAhead;
@@ -104,6 +108,25 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
             }
         }
         return isEmpty;
+    }
+
+    @Override
+    public boolean hasOtherDatabase(StoredData files) {
+        VolumeBackup backup = NodeVolumes.require(storage.catalog(), files);
+        return StoredPostgres.mayBeIn(backup)
+                && PostgresIdentity.in(storage.store().content(backup).files())
+                        .filter(stored -> stored.isReplacedBy(new PostgresIdentity(stored.path(), head(stored.path()))))
+                        .isPresent();
+    }
+
+    /** Empty if the volume has no such file. */
+    private String head(String file) {
+        RemoteDirectory directory = RemoteDirectory.open(
+                data(ExcludedPaths.NONE).directory(path.host().root()), storage.transfer());
+        TreePath name = TreePath.parse(file);
+        return directory.canReadByName() && (directory.access(name).orElse(0) & READ) != 0
+                ? new String(directory.readStart(name, PostgresIdentity.HEAD_BYTES), StandardCharsets.ISO_8859_1)
+                : "";
     }
 
     private boolean isSetUpByHand() {
@@ -238,7 +261,7 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
 
     @Override
     public void takeBack(PlannedData data) {
-        putBackOf(data, storage.transfer()).takeBack(inUse(data));
+        putBackOf(data, storage.transfer()).takeBack(inUse(data)).ifPresent(storage.warnings());
     }
 
     private PutBack putBackOf(PlannedData data, Transfer transfer) {
@@ -263,6 +286,9 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
             RestoredTree restored =
                     path.host().mover().restore(task, storage.transfer().withProgress(progress::report));
             NodeVolumes.warnings(restored, volume.name()).forEach(storage.warnings());
+            NodeVolumes.replayFiles(storage.store(), backup, files)
+                    .ifPresent(log ->
+                            log.write(task.location().directory(path.host().root()), storage.transfer()));
             storage.written()
                     .ifPresent(written -> written.put(
                             volume.uid(), new WrittenVolumes.Write(files.id(), newestChange(task.location()))));
@@ -281,6 +307,17 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
         RestoreTask task = task(backup, storage.store().content(backup), files, paths);
         new TreeRestore(task.tree(), paths, storage.transfer())
                 .requireSpace(task.location().directory(path.host().root()), task.neverDeleted(), files.bytes());
+        long logBytes = files.replay().map(StoredData.Replay::bytes).orElse(0L);
+        if (logBytes > 0
+                && RemoteDirectory.open(task.location().directory(path.host().root()), storage.transfer())
+                                .availableBytes()
+                        < logBytes) {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    VolumeRestoreMessage.NO_ROOM_FOR_WAL,
+                    pvc.name(),
+                    new ByteSize.Argument(logBytes));
+        }
     }
 
     private RestoreTask task(VolumeBackup backup, VolumeContent content, StoredData files, List<String> paths) {

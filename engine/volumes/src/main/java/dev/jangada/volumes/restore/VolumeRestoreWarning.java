@@ -1,6 +1,7 @@
 package dev.jangada.volumes.restore;
 
 import dev.jangada.problem.Warning;
+import dev.jangada.restore.Outcome;
 
 /** What restores of volume data warn of. */
 public enum VolumeRestoreWarning implements Warning {
@@ -11,6 +12,8 @@ public enum VolumeRestoreWarning implements Warning {
     SERVER_VOLUMES_APART(Outcome.HELD_BACK),
     PART_WAS_EXCLUDED(Outcome.HELD_BACK),
     ONLY_DUMP_IS_CONSISTENT(Outcome.HELD_BACK),
+    WAL_GAP(Outcome.HELD_BACK),
+    WAL_UNREADABLE(Outcome.HELD_BACK),
     /** An empty volume makes only some servers clone their primary. */
     STANDBY_AHEAD(Outcome.HELD_BACK),
     /** Each chart and operator has its own way to do that. */
@@ -21,6 +24,8 @@ public enum VolumeRestoreWarning implements Warning {
     MEMBERS_APART(Outcome.NOTED),
     /** Only the application knows whether its rows refer to these files. */
     FILES_BEHIND(Outcome.NOTED),
+    /** The same. */
+    FILES_BEHIND_WAL(Outcome.NOTED),
     /** The storage decides that. The restore fails if an owner has lost access. */
     OWNER_NOT_KEPT(Outcome.NOTED),
     /** The storage decides that. */

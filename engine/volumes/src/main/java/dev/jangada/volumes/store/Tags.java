@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** The tags of a snapshot, most of them {@code KEY=VALUE}. */
-record Tags(List<String> all) {
+public record Tags(List<String> all) {
 
-    static String tag(String key, Object value) {
+    public static String tag(String key, Object value) {
         return key + "=" + value;
     }
 
-    Optional<String> find(String key) {
+    public Optional<String> find(String key) {
         return all.stream()
                 .filter(tag -> tag.startsWith(key + "="))
                 .map(tag -> tag.substring(key.length() + 1))
@@ -18,11 +18,11 @@ record Tags(List<String> all) {
     }
 
     /** Throws {@link IllegalArgumentException} if the tag is missing. */
-    String text(String key) {
+    public String text(String key) {
         return find(key).orElseThrow(() -> new IllegalArgumentException("no tag " + key));
     }
 
-    long number(String key) {
+    public long number(String key) {
         return Long.parseLong(text(key));
     }
 }

@@ -119,6 +119,11 @@ public final class VolumeStore {
                 .toList();
     }
 
+    /** The repository with the backups of etcd and the objects. */
+    public Repository outer() {
+        return outer;
+    }
+
     /** What checks have found damaged. */
     public OpenDamage damage() {
         return OpenDamage.read(outer);

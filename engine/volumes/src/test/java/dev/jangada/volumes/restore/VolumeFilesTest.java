@@ -10,15 +10,8 @@ import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.capture.CapturedTree;
 import dev.jangada.hosts.ConnectedHost;
-import dev.jangada.hosts.inventory.Become;
-import dev.jangada.hosts.inventory.Host;
-import dev.jangada.hosts.inventory.HostValue;
-import dev.jangada.hosts.ssh.SshConnector;
-import dev.jangada.hosts.ssh.SshPrompt;
-import dev.jangada.hosts.ssh.SshUser;
 import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.yaml.KubeYaml;
-import dev.jangada.lab.SshServer;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
@@ -78,8 +71,7 @@ final class VolumeFilesTest {
              spec: {hostPath: {path: /data}}}"""));
 
     private final Map<String, CapturedTree> savedAhead = new HashMap<>();
-    private SshServer server;
-    private SshConnector connector;
+    private LoopbackNode node;
     private ConnectedHost host;
     private Repository repository;
     private VolumeStore store;
@@ -91,33 +83,8 @@ final class VolumeFilesTest {
     @BeforeAll
     void start(@TempDir Path shared) throws IOException {
         folder = shared.toRealPath();
-        Path key = Files.createDirectories(folder.resolve(".ssh")).resolve("id_ed25519");
-        SshServer.newKey(key, "ed25519", "");
-        server = SshServer.start();
-        server.authorize(Path.of(key + ".pub"));
-        Files.writeString(
-                key.resolveSibling("known_hosts"),
-                "[127.0.0.1]:" + server.port() + " "
-                        + Files.readString(server.publicHostKeys().getFirst()));
-        connector = new SshConnector(
-                new SshUser("root", folder, Map.of()),
-                SshPrompt.nobody(_ -> {}),
-                Map.of(),
-                Optional.empty(),
-                Duration.ofMinutes(1));
-        host = connector.connect(new Host(
-                "node1",
-                "127.0.0.1",
-                Optional.of(server.port()),
-                Optional.empty(),
-                Optional.empty(),
-                HostValue.NONE,
-                Become.ROOT,
-                List.of(),
-                Set.of(),
-                HostValue.NONE,
-                HostValue.NONE,
-                HostValue.NONE));
+        node = LoopbackNode.start(folder);
+        host = node.host();
         RepositoryOptions options = RepositoryOptions.defaults().withLockRegistry(folder.resolve("locks"));
         repository = Repository.init(new LocalBackend(folder.resolve("repository")), "for tests".toCharArray(), options)
                 .repository();
@@ -136,8 +103,7 @@ final class VolumeFilesTest {
     @AfterAll
     void stop() {
         repository.close();
-        connector.close();
-        server.close();
+        node.close();
     }
 
     @Test

@@ -15,9 +15,11 @@ import dev.jangada.volumes.exec.AttachedProgram;
 import dev.jangada.volumes.store.VolumeBackup;
 import java.io.FileDescriptor;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -97,7 +99,7 @@ public final class VolumesExecCommand implements Callable<Integer> {
         }
 
         @Override
-        public void onData(VolumeBackup data) {
+        public void onData(VolumeBackup data, Optional<Instant> logUntil) {
             // Without the arguments, which may quote rows or passwords.
             AuditLog.in(query.cluster().stateFolder(), query.cluster().clock())
                     .forCluster(data.origin().cluster())
@@ -113,7 +115,10 @@ public final class VolumesExecCommand implements Callable<Integer> {
                                     data.id().toString(),
                                     "program",
                                     program.isEmpty() ? "" : program.getFirst()));
-            terminal.note(VolumeExecMessage.DATA_TIME, data.name().toString(), data.time());
+            terminal.note(
+                    logUntil.isPresent() ? VolumeExecMessage.DATA_MOMENT : VolumeExecMessage.DATA_TIME,
+                    data.name().toString(),
+                    logUntil.orElse(data.time()));
         }
 
         @Override

@@ -159,7 +159,13 @@ class VolumeDataCommandsTest {
                 var store = new VolumeStore(repository);
                 Optional<String> cluster = Optional.of("cais");
                 return new SourceVolumes(
-                                repository, store, cluster, store.catalog(cluster), new AsOf.Newest(), Optional.empty())
+                                repository,
+                                store,
+                                cluster,
+                                store.catalog(cluster),
+                                new AsOf.Newest(),
+                                Optional.empty(),
+                                Optional.empty())
                         .dumps().stream().map(dump -> dump.name().toString()).toList();
             }
         };

@@ -18,7 +18,9 @@ public enum DataKind {
     /** The records that say what each run of volume backups has stored. */
     VOLUME_RUNS,
     /** The files of PVCs and database dumps, in the nested repository. */
-    VOLUME_BACKUPS;
+    VOLUME_BACKUPS,
+    /** The write-ahead log of PostgreSQL, in the nested repository and in recent files. */
+    WAL;
 
     /** What other data refers to arrives first, so that an interruption leaves nothing listed without its data. */
     public static final List<DataKind> COPY_ORDER = Stream.of(values())
@@ -32,6 +34,7 @@ public enum DataKind {
             case BACKUPS -> 2;
             case AUDIT_RECORDS -> 3;
             case CHANGE_LOG -> 4;
+            case WAL -> 5;
         };
     }
 }

@@ -1,0 +1,53 @@
+package dev.jangada.backup.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** When the log of a database needs attention. */
+@Tag("gate")
+@Tag("continuous-backup")
+final class WalStatusTest {
+
+    private static final Instant NOW = Instant.parse("2027-01-09T12:00:00Z");
+
+    private static List<String> findings(WalStatus status) {
+        return status.findings(NOW, words -> String.join(" ", words)).stream()
+                .map(finding -> finding.severityWord() + " " + finding.code())
+                .toList();
+    }
+
+    private static List<String> findings(Optional<Instant> stored, Optional<Instant> withoutBackup) {
+        return findings(new WalStatus(
+                List.of(new WalStatus.Database("shop/data", stored, withoutBackup, Optional.empty())),
+                false,
+                List.of()));
+    }
+
+    @Test
+    void onlyAStoredLogCounts() {
+        assertThat(findings(Optional.of(NOW.minusSeconds(40)), Optional.empty()))
+                .isEmpty();
+        assertThat(findings(Optional.of(NOW.minusSeconds(200)), Optional.empty()))
+                .containsExactly("degraded wal-behind");
+        assertThat(findings(Optional.empty(), Optional.empty())).containsExactly("degraded wal-behind");
+    }
+
+    @Test
+    void theBackupAfterAGapMayTakeSomeTime() {
+        assertThat(findings(Optional.of(NOW), Optional.of(NOW.minusSeconds(600))))
+                .isEmpty();
+        assertThat(findings(Optional.of(NOW), Optional.of(NOW.minusSeconds(3600))))
+                .containsExactly("degraded wal-without-backup");
+    }
+
+    @Test
+    void anUpgradeOnlyProposesIt() {
+        assertThat(findings(new WalStatus(List.of(), false, List.of("shop/data"))))
+                .containsExactly("note wal-not-set-up");
+    }
+}
