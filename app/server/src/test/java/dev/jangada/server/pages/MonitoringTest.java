@@ -123,7 +123,7 @@ class MonitoringTest {
                 var rules = new ArrayList<JsonNode>();
                 ask(client, port, "rules").at("/data/groups/0/rules").forEach(rules::add);
                 assertThat(rules)
-                        .hasSize(24)
+                        .hasSize(25)
                         .allMatch(rule -> rule.path("health").asText().equals("ok"));
             } finally {
                 prometheus.destroy();
