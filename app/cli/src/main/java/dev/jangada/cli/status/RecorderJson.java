@@ -23,6 +23,7 @@ final class RecorderJson {
                             database.storedUpTo().isPresent()
                                     && database.withoutBackupSince().isEmpty());
             database.storedUpTo().ifPresent(time -> json.put("storedUpTo", time.toString()));
+            database.noGapSince().ifPresent(time -> json.put("noGapSince", time.toString()));
         }
         return array;
     }

@@ -368,7 +368,8 @@ final class StatusText {
                                 volume,
                                 time,
                                 Duration.ofSeconds(
-                                        Math.max(0, Duration.between(time, now).toSeconds()))))
+                                        Math.max(0, Duration.between(time, now).toSeconds())),
+                                database.noGapSince().orElse(time)))
                         .orElseGet(() -> volume + ": " + terminal.text(StatusCommandMessage.NONE)));
     }
 

@@ -117,7 +117,7 @@ final class DatabaseMomentsTest {
     void aDroppedTableComesBackWithItsLastRow() {
         String moment = momentBetween(this::mark, () -> shop.query("DROP TABLE marks"));
         awaitRestorable("shop/data-db-0");
-        assertThat(backups.run("status").out()).containsPattern("WAL stored up to +shop/data-db-0: 20");
+        assertThat(backups.run("status").out()).containsPattern("PostgreSQL stored up to +shop/data-db-0: 20");
 
         CliResult dump = backups.runOnTerminal(
                 "volumes", "exec", Postgres.CLAIM, "-n", SHOP, "--from", moment, "--", "pg_dump", "-t", "marks");

@@ -35,6 +35,7 @@ public record WalStatus(List<Database> databases, boolean isUnreported, List<Str
     public record Database(
             String volume,
             Optional<Instant> storedUpTo,
+            Optional<Instant> noGapSince,
             Optional<Instant> withoutBackupSince,
             Optional<LocalizedMessage> problem) {}
 

@@ -23,7 +23,7 @@ final class WalStatusTest {
 
     private static List<String> findings(Optional<Instant> stored, Optional<Instant> withoutBackup) {
         return findings(new WalStatus(
-                List.of(new WalStatus.Database("shop/data", stored, withoutBackup, Optional.empty())),
+                List.of(new WalStatus.Database("shop/data", stored, stored, withoutBackup, Optional.empty())),
                 false,
                 List.of()));
     }

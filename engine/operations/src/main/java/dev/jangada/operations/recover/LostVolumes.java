@@ -212,7 +212,7 @@ final class LostVolumes implements VolumeData {
                         "--lost",
                         storageClass.isEmpty() ? volume.name().toString() : "--storage-class=" + storageClass,
                         "--from",
-                        sourceName);
+                        pvcs.volumes().sourceWithLog(sourceName, volume.name().namespace()::equals));
     }
 
     private RecoveredData.StoredFiles describe(VolumeBackup backup, String source) {
@@ -231,6 +231,6 @@ final class LostVolumes implements VolumeData {
                                 "-n",
                                 name.namespace(),
                                 "--from",
-                                source));
+                                pvcs.volumes().sourceWithLog(source, name.namespace()::equals)));
     }
 }

@@ -8,7 +8,6 @@ import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.PointInTime;
-import dev.jangada.operations.source.SourceMessage;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.operations.source.SourceWarning;
@@ -193,13 +192,7 @@ final class OverwriteDraft {
                 .filter(one -> first.data().paths().isEmpty() || !one.is(SourceWarning.VOLUME_DATA_HELD))
                 .findFirst();
         if (flaw.isPresent()) {
-            throw new Problem(
-                    ExitCode.REFUSED,
-                    SourceMessage.BAD_DATA_REFUSED,
-                    MissingVolumes.some(
-                            flaws.keySet().stream().map(VolumeName::toString).toList()),
-                    flaw.get(),
-                    forcedCommand());
+            throw SourceData.refusal(flaws.keySet(), flaw.get(), forcedCommand());
         }
     }
 

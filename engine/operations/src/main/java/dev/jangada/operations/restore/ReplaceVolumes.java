@@ -37,7 +37,10 @@ public final class ReplaceVolumes {
                     new ReplacementPlanner(objects, live, cluster.restores().key(), data, request);
             return opened.handOver(PlannedRestore.ofItself(
                     cluster.restores(), cluster.restores().create(), objects, live, folder -> {
-                        Plan plan = planner.plan(folder, backup.provenance().source());
+                        Plan plan = planner.plan(
+                                folder,
+                                volumes.sourceWithLog(
+                                        backup.provenance().source(), request.selection()::wantsNamespace));
                         if (!request.isForced()) {
                             data.requireNoneBad(plan);
                         }

@@ -175,14 +175,21 @@ final class SourceData implements VolumeBackups {
         }
         Map<VolumeName, List<Problem>> flaws = volumes.flaws(written);
         if (!flaws.isEmpty()) {
-            throw new Problem(
-                    ExitCode.REFUSED,
-                    SourceMessage.BAD_DATA_REFUSED,
-                    MissingVolumes.some(
-                            flaws.keySet().stream().map(VolumeName::toString).toList()),
-                    flaws.values().iterator().next().getFirst(),
-                    "--force");
+            throw refusal(flaws.keySet(), flaws.values().iterator().next().getFirst(), "--force");
         }
+    }
+
+    /** In a gap of a log, nothing is damaged, and forcing would give older data than the moment that the flaw names. */
+    static Problem refusal(Set<VolumeName> volumes, Problem flaw, String forced) {
+        return flaw.is(VolumeRestoreWarning.WAL_GAP)
+                ? flaw.with(ExitCode.REFUSED)
+                : new Problem(
+                        ExitCode.REFUSED,
+                        SourceMessage.BAD_DATA_REFUSED,
+                        MissingVolumes.some(
+                                volumes.stream().map(VolumeName::toString).toList()),
+                        flaw,
+                        forced);
     }
 
     private Optional<VolumeBackup> backup(ObjectKey pvc) {
@@ -316,7 +323,8 @@ final class SourceData implements VolumeBackups {
     }
 
     private String command(PlanEntry entry, String... what) {
-        return OverwriteDraft.command(cluster, target, List.of(what), entry.namespace(), sourceName());
+        String source = volumes.sourceWithLog(sourceName(), entry.source().namespace()::equals);
+        return OverwriteDraft.command(cluster, target, List.of(what), entry.namespace(), source);
     }
 
     private String sourceName() {

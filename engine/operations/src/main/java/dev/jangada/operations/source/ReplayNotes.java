@@ -52,6 +52,13 @@ record ReplayNotes(SourceVolumes source, DatabaseMoments databases) {
     List<Problem> of(Collection<VolumeBackup> volumes) {
         var notes = new ArrayList<Problem>();
         for (VolumeBackup backup : volumes) {
+            if (databases.lacksLog(backup)) {
+                notes.add(new Problem(
+                        ExitCode.DONE,
+                        VolumeRestoreWarning.WAL_NOT_STORED,
+                        backup.name().toString(),
+                        backup.time().truncatedTo(ChronoUnit.SECONDS)));
+            }
             databases
                     .replayed(backup)
                     .filter(replayed -> replayed.replay().dataDirectory().isPresent()
@@ -66,6 +73,13 @@ record ReplayNotes(SourceVolumes source, DatabaseMoments databases) {
                                 new ByteSize.Argument(replayed.replay().to()
                                         - replayed.replay().from()),
                                 plain));
+                        if (databases.hasRunSince(replayed)) {
+                            notes.add(new Problem(
+                                    ExitCode.DONE,
+                                    VolumeRestoreWarning.WAL_ENDS_EARLIER,
+                                    backup.name().toString(),
+                                    replayed.time()));
+                        }
                         aboutFiles(backup, replayed.time(), volumes, plain).ifPresent(notes::add);
                     });
         }

@@ -54,6 +54,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -130,6 +131,25 @@ public record SourceVolumes(
 
     private Optional<DatabaseMoments.Replayed> replayed(VolumeBackup backup) {
         return databases.flatMap(moments -> moments.replayed(backup));
+    }
+
+    /**
+     * The source for messages and suggested commands.
+     *
+     * @param pinned the name that always means these objects. It would give a database in one of the namespaces fewer commits
+     */
+    public String sourceWithLog(String pinned, Predicate<String> namespaces) {
+        return databases
+                .filter(moments -> all().values().stream()
+                        .anyMatch(backup -> namespaces.test(backup.name().namespace())
+                                && moments.of(backup).isPresent()))
+                .map(DatabaseMoments::target)
+                .map(target -> new SourceName.StoredBackup(
+                                "",
+                                Optional.of(
+                                        target.isExact() ? new PointInTime.Time(target.time()) : new PointInTime.Now()))
+                        .toString())
+                .orElse(pinned);
     }
 
     /** Why the database in a volume would be older than the moment. */

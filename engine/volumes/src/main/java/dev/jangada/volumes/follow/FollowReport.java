@@ -32,17 +32,23 @@ public record FollowReport(List<Server> servers) {
      * One PVC.
      *
      * @param stream its newest stream; empty text if it has none
+     * @param began when the log that leads to that stream begins
      * @param withoutBackupSince present if no volume backup leads to the end of the stream
      * @param problem why the server cannot be read
      */
     public record Server(
-            String volume, String stream, Optional<Instant> withoutBackupSince, Optional<Remark> problem) {}
+            String volume,
+            String stream,
+            Optional<Instant> began,
+            Optional<Instant> withoutBackupSince,
+            Optional<Remark> problem) {}
 
     void save(RecentWal recent) {
         ObjectNode json = Json.object().put("formatVersion", 1);
         ArrayNode array = json.putArray("servers");
         for (Server server : servers) {
             ObjectNode one = array.addObject().put("volume", server.volume()).put("stream", server.stream());
+            server.began().ifPresent(time -> one.put("began", time.toString()));
             server.withoutBackupSince().ifPresent(time -> one.put("withoutBackupSince", time.toString()));
             server.problem().ifPresent(why -> why.write(one.putObject("problem")::put));
         }
@@ -87,6 +93,7 @@ public record FollowReport(List<Server> servers) {
                                                 .equals(server.path("stream").asText()))
                                         .map(name -> name.span().until())
                                         .max(Comparator.naturalOrder()),
+                                server.optional("began").map(time -> Instant.parse(time.asText())),
                                 server.optional("withoutBackupSince").map(time -> Instant.parse(time.asText())),
                                 server.optional("problem")
                                         .map(why -> Remark.read(

@@ -48,7 +48,7 @@ public final class LogFollower {
     private boolean seemedLost;
     private int expectedBytes;
 
-    /** @param onGap is told up to when the log is stored, if the server no longer continues it */
+    /** @param onGap is told up to when the log is stored, if the server no longer continues it, other than after the restore of a moment */
     public LogFollower(VolumeName volume, boolean wasStandby, StreamEnds ends, Clock clock, Consumer<Instant> onGap) {
         this.volume = volume;
         this.wasStandby = wasStandby;
@@ -79,11 +79,18 @@ public final class LogFollower {
             throw new Problem(ExitCode.FAILED, FollowMessage.WAL_LEVEL_MINIMAL, server.name());
         }
         WalDirectory log = server.log(control);
+        List<String> ended = server.endedStreams();
         Optional<StreamEnds.End> own =
                 ends.of(volume).filter(end -> end.stream().system() == control.system());
         Optional<StreamEnds.End> end = own.filter(
                         same -> same.stream().timelines().current() == control.timeline())
-                .or(() -> afterPromotion(server, control, own));
+                .or(() -> afterPromotion(server, control, own))
+                .filter(next -> !ended.contains(next.stream().id())
+                        && (next.equals(own.orElse(null))
+                                || next.stream()
+                                        .parent()
+                                        .filter(ended::contains)
+                                        .isEmpty()));
         if (end.isPresent()) {
             Optional<Result> result = extend(end.get(), log, control, now, !end.equals(own));
             // A single failed read must not cost the stream, and neither must pg_rewind, which runs after a shutdown.
@@ -113,7 +120,9 @@ public final class LogFollower {
                         true)
                 .orElseThrow(() -> new Problem(ExitCode.FAILED, FollowMessage.WAL_NOT_READABLE, server.name()));
         seemedLost = false;
-        end.or(() -> own).ifPresent(lost -> onGap.accept(lost.span().until()));
+        end.or(() -> own)
+                .filter(lost -> !ended.contains(lost.stream().id()))
+                .ifPresent(lost -> onGap.accept(lost.span().until()));
         return result;
     }
 

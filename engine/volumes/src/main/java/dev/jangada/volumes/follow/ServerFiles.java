@@ -18,6 +18,7 @@ import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.wal.ControlFile;
 import dev.jangada.volumes.wal.Timelines;
 import dev.jangada.volumes.wal.WalDirectory;
+import dev.jangada.volumes.wal.WalStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -157,9 +158,13 @@ public final class ServerFiles implements AutoCloseable {
         return read.get().or(read).orElseThrow(() -> new Problem(ExitCode.FAILED, FollowMessage.UNKNOWN_SERVER, name));
     }
 
+    /** The IDs of the streams that the last restore has ended. */
+    List<String> endedStreams() {
+        return text("file " + WalStream.ENDED_FILE, MAX_LIST_BYTES).lines().toList();
+    }
+
     Timelines timelines(int current) {
-        return Timelines.of(
-                current, current > 1 ? text("history " + Timelines.historyName(current), MAX_LIST_BYTES) : "");
+        return Timelines.of(current, current > 1 ? text("file " + Timelines.historyName(current), MAX_LIST_BYTES) : "");
     }
 
     /** Its log, for one poll. */

@@ -9,6 +9,7 @@ import dev.jangada.repository.Repository;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.wal.RecentWal;
 import dev.jangada.volumes.wal.WalCatalog;
+import dev.jangada.volumes.wal.WalChain;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -129,6 +130,7 @@ public final class WalRecorder {
     private List<?> state(StreamEnds ends) {
         var state =
                 new ArrayList<Object>(List.of(backup.filter(Background::isDone).isPresent()));
+        state.add(nextBackup.values().stream().filter(clock.instant()::isBefore).count());
         followed.forEach((volume, server) -> state.addAll(List.of(
                 server.isPrimary(),
                 server.problem().isPresent(),
@@ -231,6 +233,7 @@ public final class WalRecorder {
             entries.add(new FollowReport.Server(
                     volume.toString(),
                     stream,
+                    end.map(known -> new WalChain(Objects.requireNonNull(catalog), known.stream()).began()),
                     need == NewestBases.Need.BACKUP || need == NewestBases.Need.BACKUP_BY_USER
                             ? before.flatMap(FollowReport.Server::withoutBackupSince)
                                     .or(() -> Optional.of(clock.instant()))

@@ -89,6 +89,30 @@ public final class DatabaseMoments {
         return of(backup).filter(Replayed.class::isInstance).map(Replayed.class::cast);
     }
 
+    public Target target() {
+        return target;
+    }
+
+    /** Whether a backup stands in for a later moment, although the log of its server is stored for other times. */
+    public synchronized boolean lacksLog(VolumeBackup backup) {
+        return target.isExact()
+                && StoredPostgres.mayBeIn(backup)
+                && of(backup).isEmpty()
+                && backup.summary().finished().plus(NAMES_BACKUP).isBefore(target.time())
+                && catalog().streams().stream()
+                        .anyMatch(stream -> stream.volume().equals(backup.name()));
+    }
+
+    /** Whether the server is known to have run after the end of a replay, beyond a gap. */
+    public synchronized boolean hasRunSince(Replayed replayed) {
+        WalStream last = catalog().stream(replayed.replay().stream()).orElseThrow();
+        return catalog().streams().stream()
+                .anyMatch(stream -> stream.volume().equals(last.volume())
+                        && stream.system() == last.system()
+                        && stream.began().isAfter(replayed.time())
+                        && !stream.began().isAfter(target.time()));
+    }
+
     private WalCatalog catalog() {
         if (catalog == null) {
             catalog = logs.get();

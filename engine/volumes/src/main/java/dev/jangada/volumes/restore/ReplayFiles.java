@@ -30,8 +30,9 @@ import java.util.List;
  * every chart and operator starts as it is.
  *
  * @param files the backup that the volume has just got
+ * @param ended the IDs of the server's streams. It may seem to continue one, but lacks the commits that were never stored
  */
-record ReplayFiles(StoredTree files, StoredData.Replay replay, WalChain chain) {
+record ReplayFiles(StoredTree files, StoredData.Replay replay, WalChain chain, List<String> ended) {
 
     private static final String STANDBY_SIGNAL = "/standby.signal";
 
@@ -39,7 +40,11 @@ record ReplayFiles(StoredTree files, StoredData.Replay replay, WalChain chain) {
     static ReplayFiles of(WalCatalog catalog, VolumeName volume, StoredTree files, StoredData.Replay replay) {
         WalStream stream = catalog.stream(replay.stream())
                 .orElseThrow(() -> new Problem(ExitCode.FAILED, VolumeRestoreMessage.WAL_GONE, volume.toString()));
-        return new ReplayFiles(files, replay, new WalChain(catalog, stream));
+        List<String> ended = catalog.streams().stream()
+                .filter(other -> other.system() == stream.system())
+                .map(WalStream::id)
+                .toList();
+        return new ReplayFiles(files, replay, new WalChain(catalog, stream), ended);
     }
 
     void write(HostDirectory directory, Transfer transfer) {
@@ -97,6 +102,8 @@ record ReplayFiles(StoredTree files, StoredData.Replay replay, WalChain chain) {
                 WalChain.writeZeros(start + segmentBytes - end, out);
             });
         }
+        archive.add(
+                directory + "/" + WalStream.ENDED_FILE, String.join("\n", ended).getBytes(StandardCharsets.US_ASCII));
         for (long end : timelines.ends().values()) {
             Timelines next = timelines.upTo(end + 1);
             String path = directory + "/" + Timelines.historyName(next.current());

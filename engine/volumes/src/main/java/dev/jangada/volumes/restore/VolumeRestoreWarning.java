@@ -26,6 +26,10 @@ public enum VolumeRestoreWarning implements Warning {
     FILES_BEHIND(Outcome.NOTED),
     /** The same. */
     FILES_BEHIND_WAL(Outcome.NOTED),
+    /** No backup has more. */
+    WAL_ENDS_EARLIER(Outcome.NOTED),
+    /** The volume is then restored like any other. */
+    WAL_NOT_STORED(Outcome.NOTED),
     /** The storage decides that. The restore fails if an owner has lost access. */
     OWNER_NOT_KEPT(Outcome.NOTED),
     /** The storage decides that. */

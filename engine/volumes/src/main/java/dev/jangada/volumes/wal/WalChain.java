@@ -45,6 +45,11 @@ public final class WalChain {
         return links.getLast().stream();
     }
 
+    /** The first moment that it answers. */
+    public Instant began() {
+        return links.getFirst().stream().began();
+    }
+
     /** Whether a PVC has been the primary. */
     public boolean includes(VolumeName volume) {
         return links.stream().anyMatch(link -> link.stream().volume().equals(volume));

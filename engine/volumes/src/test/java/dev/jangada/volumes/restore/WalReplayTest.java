@@ -263,11 +263,43 @@ final class WalReplayTest {
         backUp(first);
         write(first, 3);
         awaitStored(first);
-        assertThat(gaps).hasSize(2);
+        assertThat(gaps).as("a restore is no alarm").hasSize(1);
         Stream.of(abandoned, moments.getLast()).forEach(this::assertRestored);
         restore(first, DatabaseMoments.Target.NEWEST, restored);
         restored.start();
         assertThat(restored.query(ROWS)).isEqualTo(expected());
+    }
+
+    @Test
+    void commitsThatARestoreHasDroppedAreAGapEvenIfTheLogSeemsToGoOn() {
+        write(first, 1);
+        backUp(first);
+        write(first, 1);
+        var beforeTheLog = new DatabaseMoments.Target(moments.getLast().time(), true);
+        // A stream answers from a second or two before its first poll.
+        Backoff.sleep(Duration.ofSeconds(3));
+        Background<?> follower = follow(first);
+        awaitStored(first);
+        follower.close();
+        write(first, 1);
+        try (ServerFiles files = LocalShell.on(first.data())) {
+            var _ = new LogFollower(name(first), false, ends, Clock.systemUTC(), gaps::add).poll(files);
+        }
+        write(first, 3);
+        first.close();
+        restore(first, DatabaseMoments.Target.NEWEST, first);
+        first.start();
+        follow(first);
+        awaitStored(first);
+
+        assertThat(outcome(first, new DatabaseMoments.Target(moments.getLast().time(), true)))
+                .get()
+                .isInstanceOf(DatabaseMoments.Gap.class);
+        VolumeBackup backup =
+                Objects.requireNonNull(backups(DatabaseMoments.Target.NEWEST).get(name(first)));
+        DatabaseMoments newest = databases(DatabaseMoments.Target.NEWEST);
+        assertThat(newest.hasRunSince(newest.replayed(backup).orElseThrow())).isTrue();
+        assertThat(databases(beforeTheLog).lacksLog(backup)).isTrue();
     }
 
     @Test
@@ -415,9 +447,11 @@ final class WalReplayTest {
     }
 
     private Optional<DatabaseMoments.Outcome> outcome(LocalPostgres server, DatabaseMoments.Target target) {
-        Map<VolumeName, VolumeBackup> backups = backups(target);
-        return new DatabaseMoments(store, () -> WalCatalog.read(repository, CLUSTER), target, backups::values)
-                .of(Objects.requireNonNull(backups.get(name(server))));
+        return databases(target).of(Objects.requireNonNull(backups(target).get(name(server))));
+    }
+
+    private DatabaseMoments databases(DatabaseMoments.Target target) {
+        return new DatabaseMoments(store, () -> WalCatalog.read(repository, CLUSTER), target, backups(target)::values);
     }
 
     private void restore(LocalPostgres server, DatabaseMoments.Target target, LocalPostgres into) {
