@@ -304,6 +304,9 @@ final class WalReplayTest {
 
     @Test
     void theEndOfASegmentIsReadAfterACheckpointHasRecycledIt() {
+        // Beyond this size, a checkpoint deletes segments instead, and that is a gap.
+        first.control("stop", "--mode=fast");
+        first.start("min_wal_size=64MB");
         Background<?> follower = follow(first);
         awaitStored(first);
         backUp(first);
