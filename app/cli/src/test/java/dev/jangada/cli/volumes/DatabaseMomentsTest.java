@@ -199,10 +199,13 @@ final class DatabaseMomentsTest {
     void aDatabaseThatStartsEmptyNeverReplacesTheOldOne() {
         shop.startLoad();
         mark();
+        String marks = shop.query(MARKS);
         awaitRestorable("shop/data-db-0");
-        lab.cluster().host("node1").shell("rm -rf " + VolumeLab.LOCAL_PATH + "/*_shop_data-db-0/*");
+        // The directory of a restored volume has the name of a temporary PVC.
+        lab.cluster().host("node1").shell("rm -r " + VolumeLab.LOCAL_PATH + "/*_shop_data-db-0*/*");
         lab.kubectl("delete", "pod", Postgres.POD, "-n", SHOP);
         shop.startLoad();
+        assertThat(shop.query("SELECT to_regclass('marks')")).isEmpty();
 
         String report = trial.exits(
                 3, "volumes", "restore", "--lost", Postgres.CLAIM, "-n", SHOP, "--from=backup:latest", "--yes");
@@ -213,7 +216,7 @@ final class DatabaseMomentsTest {
         trial.succeeds((advice.group(1) + " --yes").split("\\s+"));
         trial.succeeds("restore", "resume", advice.group(2), "--yes");
         assertThat(shop.ordersOnceRunning()).isPositive();
-        assertThat(shop.query(MARKS)).isEqualTo("7");
+        assertThat(shop.query(MARKS)).isEqualTo(marks);
         lab.deleteNamespace(SHOP);
     }
 
