@@ -106,8 +106,10 @@ public record SourceVolumes(
             return this;
         }
         // A moment has the time of its last change in etcd, and a database can have committed since.
-        Instant time = name.at().orElse(null) instanceof PointInTime.Time(Instant asked) ? asked : ofRevision;
-        return withLog(new DatabaseMoments.Target(time, true));
+        return withLog(
+                name.at().orElse(null) instanceof PointInTime.Time(Instant asked)
+                        ? new DatabaseMoments.Target(asked, true)
+                        : DatabaseMoments.Target.ofRevision(ofRevision));
     }
 
     /** The same volumes, with the log of their databases up to another moment. */
@@ -140,6 +142,7 @@ public record SourceVolumes(
      */
     public String sourceWithLog(String pinned, Predicate<String> namespaces) {
         return databases
+                .filter(moments -> moments.target().tolerance().isZero())
                 .filter(moments -> all().values().stream()
                         .anyMatch(backup -> namespaces.test(backup.name().namespace())
                                 && moments.of(backup).isPresent()))

@@ -34,11 +34,21 @@ public final class DatabaseMoments {
      * What a user has asked for.
      *
      * @param isExact whether an earlier state is wrong. Otherwise, the log is replayed as far as it goes up to that time
+     * @param tolerance how much earlier the log may end even then
      */
-    public record Target(Instant time, boolean isExact) {
+    public record Target(Instant time, boolean isExact, Duration tolerance) {
 
         /** The last stored commit. */
         public static final Target NEWEST = new Target(Instant.MAX, false);
+
+        public Target(Instant time, boolean isExact) {
+            this(time, isExact, Duration.ZERO);
+        }
+
+        /** The revision before the deletion of a namespace is later than the last poll of its server, or its last confirmation if it was idle. */
+        public static Target ofRevision(Instant time) {
+            return new Target(time, true, Duration.ofSeconds(40));
+        }
     }
 
     /** What a volume gets beyond its backup. */
@@ -182,7 +192,8 @@ public final class DatabaseMoments {
         for (WalChain chain : related) {
             Optional<WalChain.Reach> reach =
                     chain.after(from).filter(_ -> !server.isStandbyInBackupMode() || !chain.includes(volume));
-            if (reach.filter(end -> !target.isExact() || !end.until().isBefore(target.time()))
+            if (reach.filter(end -> !target.isExact()
+                            || !end.until().plus(target.tolerance()).isBefore(target.time()))
                     .isPresent()) {
                 return Optional.of(new Route(server, from, chain, reach.get()));
             }

@@ -300,6 +300,12 @@ final class WalReplayTest {
         DatabaseMoments newest = databases(DatabaseMoments.Target.NEWEST);
         assertThat(newest.hasRunSince(newest.replayed(backup).orElseThrow())).isTrue();
         assertThat(databases(beforeTheLog).lacksLog(backup)).isTrue();
+        assertThat(outcome(
+                        first,
+                        DatabaseMoments.Target.ofRevision(moments.getLast().time())))
+                .as("the last good revision of a deleted namespace")
+                .get()
+                .isInstanceOf(DatabaseMoments.Replayed.class);
     }
 
     @Test
