@@ -83,14 +83,11 @@ public final class LogFollower {
         Optional<StreamEnds.End> own =
                 ends.of(volume).filter(end -> end.stream().system() == control.system());
         Optional<StreamEnds.End> end = own.filter(
-                        same -> same.stream().timelines().current() == control.timeline())
-                .or(() -> afterPromotion(server, control, own))
-                .filter(next -> !ended.contains(next.stream().id())
-                        && (next.equals(own.orElse(null))
-                                || next.stream()
-                                        .parent()
-                                        .filter(ended::contains)
-                                        .isEmpty()));
+                        same -> same.stream().timelines().current() == control.timeline()
+                                && !ended.contains(same.stream().id()))
+                .or(() -> afterPromotion(server, control, own)
+                        .filter(next ->
+                                next.stream().parent().filter(ended::contains).isEmpty()));
         if (end.isPresent()) {
             Optional<Result> result = extend(end.get(), log, control, now, !end.equals(own));
             // A single failed read must not cost the stream, and neither must pg_rewind, which runs after a shutdown.
