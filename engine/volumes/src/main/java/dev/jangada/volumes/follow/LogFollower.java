@@ -48,7 +48,7 @@ public final class LogFollower {
     private boolean seemedLost;
     private int expectedBytes;
 
-    /** @param onGap is told up to when the log is stored, if the server no longer continues it, other than after the restore of a moment */
+    /** @param onGap receives the start of each gap in the log, except after the restore of a moment */
     public LogFollower(VolumeName volume, boolean wasStandby, StreamEnds ends, Clock clock, Consumer<Instant> onGap) {
         this.volume = volume;
         this.wasStandby = wasStandby;

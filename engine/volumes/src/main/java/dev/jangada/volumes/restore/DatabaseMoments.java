@@ -103,7 +103,7 @@ public final class DatabaseMoments {
         return target;
     }
 
-    /** Whether a backup stands in for a later moment, although the log of its server is stored for other times. */
+    /** Whether a later moment gets only this backup, although the log of its server is stored for other times. */
     public synchronized boolean lacksLog(VolumeBackup backup) {
         return target.isExact()
                 && StoredPostgres.mayBeIn(backup)
