@@ -12,6 +12,7 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.restore.LiveVolume;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.operations.source.VolumePaths;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -98,11 +99,18 @@ public record CompareFiles(
                                         .require(old.name(), cluster.notices()::warn),
                                 differences));
         if (summary.counts.isEmpty()) {
-            var _ = volumes.requirePath(
-                    old,
-                    path,
-                    cluster.hints()
-                            .command("jangada", "volumes", "ls", old.name().toString(), "--from", before.toString()));
+            var _ = new VolumePaths(volumes)
+                    .require(
+                            old,
+                            path,
+                            cluster.hints()
+                                    .command(
+                                            "jangada",
+                                            "volumes",
+                                            "ls",
+                                            old.name().toString(),
+                                            "--from",
+                                            before.toString()));
         }
         return summary;
     }

@@ -7,6 +7,7 @@ import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.SourceName;
 import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.operations.source.VolumePaths;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
@@ -211,7 +212,7 @@ public record RestoreVolume(
             if (others.apply(backup).stream()
                     .noneMatch(other ->
                             volumes.store().content(other).files().find(path).isPresent())) {
-                var _ = volumes.requirePath(backup, path, list);
+                var _ = new VolumePaths(volumes).require(backup, path, list);
             }
         }
         return backup;

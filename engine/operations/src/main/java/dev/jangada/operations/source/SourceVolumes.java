@@ -7,10 +7,6 @@ import dev.jangada.backup.holds.Hold;
 import dev.jangada.backup.moment.Moment;
 import dev.jangada.backup.verify.LossKind;
 import dev.jangada.backup.verify.OpenDamage;
-import dev.jangada.filetree.ExcludedPaths;
-import dev.jangada.filetree.FilePattern;
-import dev.jangada.filetree.StoredTree;
-import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.operations.access.BackupFinder;
 import dev.jangada.operations.repository.catalog.RepositoryCatalog;
@@ -19,8 +15,6 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
-import dev.jangada.repository.format.Node;
-import dev.jangada.repository.format.NodeType;
 import dev.jangada.restore.StoredData;
 import dev.jangada.volumes.images.StoredImages;
 import dev.jangada.volumes.maintenance.MissingVolumes;
@@ -31,7 +25,6 @@ import dev.jangada.volumes.restore.UnfitCopies;
 import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.store.AsOf;
 import dev.jangada.volumes.store.Consistency;
-import dev.jangada.volumes.store.FoundFile;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeHolds;
@@ -52,11 +45,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -476,86 +467,6 @@ public record SourceVolumes(
                         volume.time().truncatedTo(ChronoUnit.SECONDS),
                         sourceOf(volume).toString()))
                 .orElseGet(() -> LocalizedMessage.of(SourceMessage.NO_INTACT_VOLUME_DATA));
-    }
-
-    /** Finds a file or directory that a user names.
-     *
-     * @param listCommand the command that lists the files of the volume
-     * @throws Problem if there is none; it suggests the path without its beginning, which is often the mount point in a container, or
-     *     another backup
-     */
-    public Node requirePath(VolumeBackup volume, String path, String listCommand) {
-        StoredTree files = store.content(volume).files();
-        List<String> names = StoredTree.names(path);
-        String name = volume.name().toString();
-        return files.find(path)
-                .orElseThrow(() -> linkIn(files, names, name)
-                        .or(() -> excluded(volume, names))
-                        .or(() -> IntStream.range(1, names.size())
-                                .mapToObj(skipped -> String.join("/", names.subList(skipped, names.size())))
-                                .filter(shorter -> files.find(shorter).isPresent())
-                                .findFirst()
-                                .map(meant ->
-                                        new Problem(ExitCode.USAGE, SourceMessage.PATH_IS_SHORTER, path, name, meant)))
-                        .or(() -> inOtherBackup(volume.name(), path))
-                        .orElseGet(() -> new Problem(
-                                ExitCode.USAGE, SourceMessage.PATH_NOT_IN_VOLUME, path, name, listCommand)));
-    }
-
-    /** The error for a path that another backup has. If none has exactly this one, a path that matches it as a pattern will do. */
-    private Optional<Problem> inOtherBackup(VolumeName name, String path) {
-        var best = new AtomicReference<Optional<FoundFile>>(Optional.empty());
-        FoundFile.search(
-                store,
-                catalog.history(name),
-                new FilePattern("/" + path),
-                file -> {
-                    if (best.get().isEmpty() || file.path().equals(TreePath.parse(path))) {
-                        best.set(Optional.of(file));
-                    }
-                },
-                (_, _) -> {});
-        return best.get().map(file -> {
-            VolumeBackup last = file.versions().getLast().last();
-            return new Problem(
-                    ExitCode.USAGE,
-                    SourceMessage.PATH_IN_OTHER_BACKUP,
-                    path,
-                    name.toString(),
-                    file.path().toString(),
-                    last.time().truncatedTo(ChronoUnit.SECONDS),
-                    sourceOf(last).toString());
-        });
-    }
-
-    /** The error for a path that the backup has excluded. Such a backup has a warning, which spares the others a read. */
-    private Optional<Problem> excluded(VolumeBackup volume, List<String> names) {
-        TreePath path = TreePath.of(String.join("/", names));
-        if (volume.warnings() == 0) {
-            return Optional.empty();
-        }
-        ExcludedPaths patterns = store.record(volume).excluded().filter(pattern -> pattern.covers(path));
-        return patterns.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Problem(
-                        ExitCode.USAGE,
-                        SourceMessage.PATH_IS_EXCLUDED,
-                        String.join("/", names),
-                        volume.name().toString(),
-                        patterns.toString()));
-    }
-
-    /** The error for a path whose parent is a symbolic link. */
-    private static Optional<Problem> linkIn(StoredTree files, List<String> names, String volume) {
-        return IntStream.range(1, names.size())
-                .mapToObj(length -> String.join("/", names.subList(0, length)))
-                .flatMap(parent -> files
-                        .find(parent)
-                        .filter(node -> node.type() == NodeType.SYMLINK)
-                        .map(link -> new Problem(
-                                ExitCode.USAGE, SourceMessage.PATH_THROUGH_LINK, parent, volume, link.linkTarget()))
-                        .stream())
-                .findFirst();
     }
 
     /** The source that selects a volume backup. */

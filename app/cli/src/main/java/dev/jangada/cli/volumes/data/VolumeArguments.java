@@ -2,6 +2,7 @@ package dev.jangada.cli.volumes.data;
 
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.operations.source.SourceVolumes;
+import dev.jangada.operations.source.VolumePaths;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.format.Node;
@@ -33,7 +34,7 @@ final class VolumeArguments {
 
         /** Throws a {@link Problem} with the next step if the backup does not have the path. */
         Node require(String path) {
-            return volumes.requirePath(backup, path, listCommand);
+            return new VolumePaths(volumes).require(backup, path, listCommand);
         }
     }
 
