@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  */
 public record FollowReport(List<Server> servers) {
 
-    private static final String KIND = "wal-report";
+    private static final String FILE_KIND = "wal-report";
 
     /**
      * One PVC.
@@ -57,12 +57,12 @@ public record FollowReport(List<Server> servers) {
         // The number, and not the clock, tells which is the newest.
         long number = earlier.isEmpty()
                 ? 0
-                : HexFormat.fromHexDigitsToLong(
-                                earlier.getLast().substring(recent.prefix(KIND).length()))
+                : HexFormat.fromHexDigitsToLong(earlier.getLast()
+                                .substring(recent.prefix(FILE_KIND).length()))
                         + 1;
         recent.repository().requireSame();
         files.save(
-                recent.prefix(KIND) + HexFormat.of().toHexDigits(number),
+                recent.prefix(FILE_KIND) + HexFormat.of().toHexDigits(number),
                 files.encrypt(json.toString().getBytes(StandardCharsets.UTF_8)));
         if (files.checkDeletePermission().isEmpty()) {
             // A status may have just listed the last one.
@@ -72,7 +72,8 @@ public record FollowReport(List<Server> servers) {
 
     private static List<String> names(RecentWal recent, NavigableMap<String, Long> listing) {
         return listing.keySet().stream()
-                .filter(Pattern.compile(recent.prefix(KIND) + "[0-9a-f]{16}").asMatchPredicate())
+                .filter(Pattern.compile(recent.prefix(FILE_KIND) + "[0-9a-f]{16}")
+                        .asMatchPredicate())
                 .toList();
     }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class WalCatalog {
 
     /** Of two parts with the same beginning, a snapshot comes first. */
-    private static final Comparator<WalPart> ORDER = Comparator.comparingLong(
+    private static final Comparator<WalPart> PART_ORDER = Comparator.comparingLong(
                     (WalPart part) -> part.span().from())
             .thenComparing(WalPart.Recent.class::isInstance)
             .thenComparingLong(part -> part.span().to())
@@ -62,7 +62,7 @@ public final class WalCatalog {
         names.stream()
                 .sorted(Comparator.comparingLong(RecentWal.Name::storedBytes))
                 .forEach(catalog::add);
-        catalog.parts.values().forEach(list -> list.sort(ORDER));
+        catalog.parts.values().forEach(list -> list.sort(PART_ORDER));
         return catalog;
     }
 

@@ -29,11 +29,11 @@ final class WalCursor {
     private static final int HEAD_BYTES = 64;
 
     // The resource manager and the operation of a record, as two bytes.
-    private static final int SWITCH = 0x0040;
-    private static final int PARAMETER_CHANGE = 0x0060;
-    private static final int PROMOTION = 0x0090;
-    private static final int COMMIT = 0x0100;
-    private static final int COMMIT_PREPARED = 0x0130;
+    private static final int SWITCH_RECORD = 0x0040;
+    private static final int PARAMETER_CHANGE_RECORD = 0x0060;
+    private static final int PROMOTION_RECORD = 0x0090;
+    private static final int COMMIT_RECORD = 0x0100;
+    private static final int COMMIT_PREPARED_RECORD = 0x0130;
 
     private static final int WAL_LEVEL_OFFSET = 20;
     private static final Instant POSTGRES_EPOCH = Instant.parse("2000-01-01T00:00:00Z");
@@ -148,17 +148,17 @@ final class WalCursor {
         int manager = head.get(17) & 0xFF;
         // The highest bit is a flag in the records of transactions.
         int type = manager << Byte.SIZE | (head.get(16) & (manager == 1 ? 0x70 : 0xF0));
-        if (type == PARAMETER_CHANGE && head.getInt(dataOffset(head) + WAL_LEVEL_OFFSET) == 0) {
+        if (type == PARAMETER_CHANGE_RECORD && head.getInt(dataOffset(head) + WAL_LEVEL_OFFSET) == 0) {
             // With wal_level=minimal, what follows lacks data.
             return Optional.empty();
         }
-        long unit = type == SWITCH ? segmentBytes : Long.BYTES;
+        long unit = type == SWITCH_RECORD ? segmentBytes : Long.BYTES;
         return Optional.of(new WalRecord(
                 new WalEnd(Math.ceilDiv(last, unit) * unit, start, head.getInt(CHECKED_HEADER_BYTES)),
-                type == COMMIT || type == COMMIT_PREPARED || type == PROMOTION
+                type == COMMIT_RECORD || type == COMMIT_PREPARED_RECORD || type == PROMOTION_RECORD
                         ? Optional.of(POSTGRES_EPOCH.plus(head.getLong(dataOffset(head)), ChronoUnit.MICROS))
                         : Optional.empty(),
-                type == SWITCH));
+                type == SWITCH_RECORD));
     }
 
     /** These records refer to no block. An origin and a parent transaction can precede the short or long length of their data. */
