@@ -164,7 +164,8 @@ public final class ServerFiles implements AutoCloseable {
     }
 
     Timelines timelines(int current) {
-        return Timelines.of(current, current > 1 ? text("file " + Timelines.historyName(current), MAX_LIST_BYTES) : "");
+        return Timelines.of(
+                current, current > 1 ? text("file pg_wal/" + Timelines.historyName(current), MAX_LIST_BYTES) : "");
     }
 
     /** Its log, for one poll. */

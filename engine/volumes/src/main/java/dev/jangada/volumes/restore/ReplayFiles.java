@@ -3,36 +3,28 @@ package dev.jangada.volumes.restore;
 import dev.jangada.filetree.HostDirectory;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.filetree.Transfer;
-import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.Spool;
 import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.filetree.remote.RemoteDirectory;
-import dev.jangada.filetree.remote.User;
-import dev.jangada.filetree.tar.TarWriter;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
-import dev.jangada.repository.format.Node;
-import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.restore.StoredData;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.wal.ControlFile;
 import dev.jangada.volumes.wal.Timelines;
 import dev.jangada.volumes.wal.WalCatalog;
 import dev.jangada.volumes.wal.WalChain;
-import dev.jangada.volumes.wal.WalDirectory;
 import dev.jangada.volumes.wal.WalStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /**
  * Adds the log up to a moment to the restored files of PostgreSQL. They are then those of a server that has crashed at that moment, which
  * every chart and operator starts as it is.
  *
  * @param files the backup that the volume has just got
- * @param ended the IDs of the server's streams. It may seem to continue one, but lacks the commits that were never stored
  */
-record ReplayFiles(StoredTree files, StoredData.Replay replay, WalChain chain, List<String> ended) {
+record ReplayFiles(StoredTree files, StoredData.Replay replay, WalChain chain) {
 
     private static final String STANDBY_SIGNAL = "/standby.signal";
 
@@ -40,32 +32,23 @@ record ReplayFiles(StoredTree files, StoredData.Replay replay, WalChain chain, L
     static ReplayFiles of(WalCatalog catalog, VolumeName volume, StoredTree files, StoredData.Replay replay) {
         WalStream stream = catalog.stream(replay.stream())
                 .orElseThrow(() -> new Problem(ExitCode.FAILED, VolumeRestoreMessage.WAL_GONE, volume.toString()));
-        List<String> ended = catalog.streams().stream()
-                .filter(other -> other.system() == stream.system())
-                .map(WalStream::id)
-                .toList();
-        return new ReplayFiles(files, replay, new WalChain(catalog, stream), ended);
+
+        return new ReplayFiles(files, replay, new WalChain(catalog, stream));
     }
 
     void write(HostDirectory directory, Transfer transfer) {
         Timelines timelines = chain.last().timelines().upTo(replay.to());
-        RemoteDirectory asRoot = RemoteDirectory.open(directory, transfer);
+
         String owned = replay.dataDirectory()
                 .map(data -> data + "/" + ControlFile.PATH)
                 .orElseGet(this::anySegment);
-        NodeAttributes attributes = files.get(owned).attributes();
-        RemoteDirectory remote = asRoot.squashedUid().isPresent()
-                ? asRoot.as(new User(attributes.uid(), attributes.gid(), List.of()))
-                : asRoot;
-        var _ = remote.extract(out -> {
-            var archive = new Archive(new TarWriter(out), attributes);
+        RemoteDirectory remote = ServerFileWriter.write(directory, transfer, files.get(owned), archive -> {
             if (replay.logDirectory().isPresent()) {
                 addLog(archive, replay.logDirectory().get(), timelines);
             }
             if (replay.dataDirectory().isPresent()) {
                 addState(archive, replay.dataDirectory().get(), timelines);
             }
-            archive.tar().finish();
         });
         replay.dataDirectory()
                 .map(data -> data + STANDBY_SIGNAL)
@@ -88,7 +71,7 @@ record ReplayFiles(StoredTree files, StoredData.Replay replay, WalChain chain, L
                 .orElseThrow();
     }
 
-    private void addLog(Archive archive, String directory, Timelines timelines) throws IOException {
+    private void addLog(ServerFileWriter archive, String directory, Timelines timelines) throws IOException {
         int segmentBytes = chain.last().segmentBytes();
         WalChain.Reader log = chain.read(replay.from());
         for (long next = replay.from() - replay.from() % segmentBytes; next < replay.to(); next += segmentBytes) {
@@ -102,8 +85,7 @@ record ReplayFiles(StoredTree files, StoredData.Replay replay, WalChain chain, L
                 WalChain.writeZeros(start + segmentBytes - end, out);
             });
         }
-        archive.add(
-                directory + "/" + WalStream.ENDED_FILE, String.join("\n", ended).getBytes(StandardCharsets.US_ASCII));
+
         for (long end : timelines.ends().values()) {
             Timelines next = timelines.upTo(end + 1);
             String path = directory + "/" + Timelines.historyName(next.current());
@@ -113,31 +95,13 @@ record ReplayFiles(StoredTree files, StoredData.Replay replay, WalChain chain, L
         }
     }
 
-    private void addState(Archive archive, String directory, Timelines timelines) throws IOException {
-        String path = directory + "/" + ControlFile.PATH;
-        ControlFile control = ControlFile.parse(StoredPostgres.read(files, path, 0, WalDirectory.PAGE_BYTES))
-                .orElseThrow();
+    private void addState(ServerFileWriter archive, String directory, Timelines timelines) throws IOException {
+        ControlFile control = StoredPostgres.control(files, directory).orElseThrow();
         if (!control.isStandby() || files.find(directory + "/backup_label").isEmpty()) {
-            archive.add(path, control.asCrashed(timelines.current()));
+            archive.add(directory + "/" + ControlFile.PATH, control.asCrashed(timelines.current()));
         }
         if (replay.isStandby()) {
             archive.add(directory + STANDBY_SIGNAL, new byte[0]);
-        }
-    }
-
-    /** Files with the owner and mode of the server's own. */
-    private record Archive(TarWriter tar, NodeAttributes attributes) {
-
-        void add(String path, byte[] content) throws IOException {
-            add(path, content.length, out -> out.write(content));
-        }
-
-        void add(String path, long size, TarWriter.Content content) throws IOException {
-            TreePath name = TreePath.parse(path);
-            tar.addFile(
-                    Entry.stored(name, Node.file(name.nodeName(), attributes, size, List.of())),
-                    new long[] {0, size},
-                    content);
         }
     }
 }

@@ -38,7 +38,7 @@ public record StoredPostgres(
         VolumeBackup log,
         String logDirectory) {
 
-    private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{24}");
+    private static final Pattern SEGMENT_NAME = Pattern.compile("[0-9A-F]{24}");
 
     /** Whether a backup may have such a server, or its log. */
     public static boolean mayBeIn(VolumeBackup backup) {
@@ -74,10 +74,8 @@ public record StoredPostgres(
     public static Optional<StoredPostgres> in(VolumeStore store, VolumeBackup data, List<VolumeBackup> namespace) {
         StoredTree files = store.content(data).files();
         String directory = dataDirectory(store, data).orElse(null);
-        ControlFile control = directory == null
-                ? null
-                : ControlFile.parse(read(files, directory + "/" + ControlFile.PATH, 0, 8192))
-                        .orElse(null);
+        ControlFile control =
+                directory == null ? null : control(files, directory).orElse(null);
         if (directory == null || control == null) {
             return Optional.empty();
         }
@@ -91,6 +89,11 @@ public record StoredPostgres(
                         .map(log -> new StoredPostgres(store, data, directory, control, other, log))
                         .stream())
                 .findFirst();
+    }
+
+    /** Empty if its version is unknown. */
+    static Optional<ControlFile> control(StoredTree files, String dataDirectory) {
+        return ControlFile.parse(read(files, dataDirectory + "/" + ControlFile.PATH, 0, WalDirectory.PAGE_BYTES));
     }
 
     static byte[] read(StoredTree files, String path, long offset, int length) {
@@ -109,7 +112,7 @@ public record StoredPostgres(
         files.list(directory, node -> {
             if (node.type() == NodeType.FILE
                     && node.name().endsWith(ending)
-                    && SEGMENT.matcher(node.name()).matches()) {
+                    && SEGMENT_NAME.matcher(node.name()).matches()) {
                 found.add(directory + "/" + node.name());
             }
         });

@@ -59,7 +59,7 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
     /** With a mount point after it, the file by which an administrator confirms that its disk is gone. A reboot removes it. */
     private static final String NO_DISK_PREFIX = "/run/jangada-no-disk";
 
-    private static final int READ = 04;
+    private static final int READ_PERMISSION = 04;
 
     private NodeVolumes.Storage storage;
     private final Map<String, CapturedTree> savedAhead;
@@ -124,7 +124,7 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
         RemoteDirectory directory = RemoteDirectory.open(
                 data(ExcludedPaths.NONE).directory(path.host().root()), storage.transfer());
         TreePath name = TreePath.parse(file);
-        return directory.canReadByName() && (directory.access(name).orElse(0) & READ) != 0
+        return directory.canReadByName() && (directory.access(name).orElse(0) & READ_PERMISSION) != 0
                 ? new String(directory.readStart(name, PostgresIdentity.HEAD_BYTES), StandardCharsets.ISO_8859_1)
                 : "";
     }
@@ -286,9 +286,13 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
             RestoredTree restored =
                     path.host().mover().restore(task, storage.transfer().withProgress(progress::report));
             NodeVolumes.warnings(restored, volume.name()).forEach(storage.warnings());
-            NodeVolumes.replayFiles(storage.store(), backup, files)
-                    .ifPresent(log ->
-                            log.write(task.location().directory(path.host().root()), storage.transfer()));
+            if (!path.isBlock()) {
+                HostDirectory directory = task.location().directory(path.host().root());
+                NodeVolumes.replayFiles(storage.store(), backup, files)
+                        .ifPresent(log -> log.write(directory, storage.transfer()));
+                EndedStreams.by(storage.store(), backup, paths)
+                        .ifPresent(ended -> ended.write(directory, storage.transfer()));
+            }
             storage.written()
                     .ifPresent(written -> written.put(
                             volume.uid(), new WrittenVolumes.Write(files.id(), newestChange(task.location()))));

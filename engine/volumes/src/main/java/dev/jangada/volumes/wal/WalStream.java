@@ -30,7 +30,7 @@ public record WalStream(
         Instant began,
         Optional<String> parent) {
 
-    /** A file in pg_wal with the IDs of the streams that a restore has ended. */
+    /** A file in the data directory with the IDs of the streams that a restore has ended. */
     public static final String ENDED_FILE = "jangada_restored";
 
     static final String TAG = "jangada-wal";

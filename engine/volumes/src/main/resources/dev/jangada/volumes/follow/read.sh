@@ -7,7 +7,7 @@ while read -r what name page pages; do
   case $what in
     time) date +%s ;;
     control) dd if="$1/global/pg_control" bs=8192 count=1 ;;
-    file) cat "$1/pg_wal/$name" ;;
+    file) cat "$1/$name" ;;
     heads)
       for file in "$1"/pg_wal/????????????????????????; do
         printf %s "${file##*/}"

@@ -271,6 +271,34 @@ final class WalReplayTest {
     }
 
     @Test
+    void commitsThatTheRestoreOfAPlainBackupHasDroppedAreAGap() {
+        write(first, 1);
+        first.query("CHECKPOINT");
+        var follower = new LogFollower(name(first), false, ends, Clock.systemUTC(), gaps::add);
+        try (ServerFiles files = LocalShell.on(first.data())) {
+            var _ = follower.poll(files);
+            first.control("stop", "--mode=fast");
+            var _ = follower.poll(files);
+        }
+        backUp(first, Consistency.UNCHANGED);
+        first.start();
+        Backoff.sleep(Duration.ofSeconds(2));
+        write(first, 1);
+        first.close();
+        VolumeBackup backup =
+                Objects.requireNonNull(backups(DatabaseMoments.Target.NEWEST).get(name(first)));
+        write(NodeVolumes.describe(backup.id(), backup.summary()), first);
+        first.start();
+        follow(first);
+        awaitStored(first);
+
+        assertThat(outcome(first, new DatabaseMoments.Target(moments.getLast().time(), true)))
+                .get()
+                .isInstanceOf(DatabaseMoments.Gap.class);
+        assertThat(gaps).as("a restore is no alarm").isEmpty();
+    }
+
+    @Test
     void commitsThatARestoreHasDroppedAreAGapEvenIfTheLogSeemsToGoOn() {
         write(first, 1);
         backUp(first);
@@ -466,8 +494,10 @@ final class WalReplayTest {
     private void restore(LocalPostgres server, DatabaseMoments.Target target, LocalPostgres into) {
         VolumeBackup backup = Objects.requireNonNull(backups(target).get(name(server)));
         var replayed = (DatabaseMoments.Replayed) outcome(server, target).orElseThrow();
-        StoredData planned =
-                NodeVolumes.describe(backup.id(), backup.summary()).with(replayed.replay(), replayed.time());
+        write(NodeVolumes.describe(backup.id(), backup.summary()).with(replayed.replay(), replayed.time()), into);
+    }
+
+    private void write(StoredData planned, LocalPostgres into) {
         var storage = new NodeVolumes.Storage(
                 store,
                 store.catalog(Optional.of(CLUSTER)),
