@@ -229,9 +229,9 @@ public final class BackupVolumes {
     private VolumeRun locked(Turn turn, String name, Supplier<VolumeRun> work) {
         return switch (turn) {
             case FREQUENT -> work.get();
-            case CALENDAR -> VolumeLock.with(cluster, name, work);
+            case CALENDAR -> VolumeLock.whenFree(cluster, name, work);
             case ALL ->
-                VolumeLock.with(
+                VolumeLock.whenFree(
                         cluster,
                         name,
                         () -> cluster.settings().timerInterval().isEmpty()

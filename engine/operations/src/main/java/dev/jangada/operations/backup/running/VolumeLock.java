@@ -21,8 +21,7 @@ public final class VolumeLock {
     /** The locks that this process holds. A second attempt to take one would release it, because POSIX locks belong to the process. */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
-    private static final Backoff WAITING =
-            Backoff.doubling(Duration.ofMillis(200), Duration.ofSeconds(2)).withLimit(Duration.ofMinutes(10));
+    private static final Backoff WAITING = Backoff.doubling(Duration.ofMillis(200), Duration.ofSeconds(2));
 
     private VolumeLock() {}
 
@@ -50,15 +49,19 @@ public final class VolumeLock {
         }
     }
 
-    /** As {@link #with}, but waits up to ten minutes for the lock. */
+    /** As {@link #with}, but waits for the lock for as long as a volume backup may take. The recorder starts one at any time. */
     public static <T> T whenFree(Cluster cluster, String name, Supplier<T> work) {
-        Backoff.Pauses pauses = WAITING.start();
-        while (true) {
+        Backoff.Pauses pauses =
+                WAITING.withLimit(cluster.settings().volumes().timeout()).start();
+        for (boolean isFirst = true; ; isFirst = false) {
             try {
                 return with(cluster, name, work);
             } catch (Problem problem) {
                 if (!problem.is(VolumeStateMessage.VOLUMES_BUSY) || pauses.isOver()) {
                     throw problem;
+                }
+                if (isFirst) {
+                    cluster.notices().waiting(new Problem(ExitCode.DONE, VolumeStateMessage.AWAITING_VOLUME_BACKUP));
                 }
                 pauses.sleep();
             }
