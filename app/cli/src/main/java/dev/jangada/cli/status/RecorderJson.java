@@ -18,10 +18,7 @@ final class RecorderJson {
         for (WalStatus.Database database : databases) {
             ObjectNode json = array.addObject()
                     .put("volume", database.volume())
-                    .put(
-                            "restorable",
-                            database.storedUpTo().isPresent()
-                                    && database.withoutBackupSince().isEmpty());
+                    .put("restorable", database.restorableUpTo().isPresent());
             database.storedUpTo().ifPresent(time -> json.put("storedUpTo", time.toString()));
             database.noGapSince().ifPresent(time -> json.put("noGapSince", time.toString()));
         }

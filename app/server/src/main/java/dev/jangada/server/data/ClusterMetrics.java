@@ -86,6 +86,8 @@ public final class ClusterMetrics {
                 .flatMap(BackupStatus::recorder)
                 .filter(recorder -> !recorder.isOff())
                 .ifPresent(recorder -> recorder(out, recorder)));
+        status.flatMap(ClusterStatus::backups)
+                .ifPresent(backups -> backups.wal().addMetrics(out));
         status.ifPresent(known -> known.backups()
                 .flatMap(BackupStatus::volumes)
                 .filter(volumes -> volumes.isActive() || volumes.isDamaged())

@@ -1,5 +1,6 @@
 package dev.jangada.backup.status;
 
+import dev.jangada.backup.metrics.PrometheusText;
 import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.problem.LocalizedMessage;
 import java.time.Duration;
@@ -37,7 +38,23 @@ public record WalStatus(List<Database> databases, boolean isUnreported, List<Str
             Optional<Instant> storedUpTo,
             Optional<Instant> noGapSince,
             Optional<Instant> withoutBackupSince,
-            Optional<LocalizedMessage> problem) {}
+            Optional<LocalizedMessage> problem) {
+
+        /** The time of the newest state that a restore gives, if its log adds anything to the volume backups. */
+        public Optional<Instant> restorableUpTo() {
+            return storedUpTo.filter(_ -> withoutBackupSince.isEmpty());
+        }
+    }
+
+    /** Adds the metric of each database. */
+    public void addMetrics(PrometheusText out) {
+        for (Database database : databases) {
+            out.gauge(
+                            "jangada_wal_stored_timestamp_seconds",
+                            "Up to when the commits of a PostgreSQL server can be restored from its log; 0 if they cannot.")
+                    .sample(database.restorableUpTo().orElse(Instant.EPOCH), "volume", database.volume());
+        }
+    }
 
     /** The findings while the recorder of etcd works. Otherwise its own finding says enough. */
     List<StatusFinding> findings(Instant now, StatusRequest.NextCommand next) {

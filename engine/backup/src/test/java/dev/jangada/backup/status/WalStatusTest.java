@@ -2,6 +2,7 @@ package dev.jangada.backup.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.backup.metrics.PrometheusText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,24 @@ final class WalStatusTest {
                 .isEmpty();
         assertThat(findings(Optional.of(NOW), Optional.of(NOW.minusSeconds(3600))))
                 .containsExactly("degraded wal-without-backup");
+    }
+
+    @Test
+    void theMetricClaimsOnlyALogThatHasItsBackup() {
+        var out = new PrometheusText("cais");
+        Optional<Instant> stored = Optional.of(Instant.ofEpochSecond(1000));
+        new WalStatus(
+                        List.of(
+                                new WalStatus.Database("shop/data", stored, stored, Optional.empty(), Optional.empty()),
+                                new WalStatus.Database("bank/data", stored, stored, stored, Optional.empty())),
+                        false,
+                        List.of())
+                .addMetrics(out);
+
+        assertThat(out.toString().lines())
+                .endsWith(
+                        "jangada_wal_stored_timestamp_seconds{cluster=\"cais\",volume=\"shop/data\"} 1000",
+                        "jangada_wal_stored_timestamp_seconds{cluster=\"cais\",volume=\"bank/data\"} 0");
     }
 
     @Test

@@ -24,6 +24,7 @@ import dev.jangada.backup.protection.Layer;
 import dev.jangada.backup.protection.State;
 import dev.jangada.backup.status.ClusterStatus;
 import dev.jangada.backup.status.OverallStatus;
+import dev.jangada.backup.status.WalStatus;
 import dev.jangada.operations.status.DiagnosedStatus;
 import dev.jangada.server.data.BackupList;
 import dev.jangada.server.data.CachedValue;
@@ -177,11 +178,25 @@ public record OverviewPage(ClusterData data) implements PageHandler {
                 ProtectionTable.ID,
                 OverviewMessage.PROTECTION,
                 new ProtectionTable(format, status.protection(), data.cluster().hints()::command).html(true),
+                Html.all(status.backups().stream()
+                        .flatMap(backups -> backups.wal().databases().stream())
+                        .map(database -> followedLog(format, database))
+                        .toList()),
                 when(
                         !holds.isEmpty(),
                         p(link(
                                 Section.BACKUPS.address().at(HoldList.ID),
                                 text(OverviewMessage.HOLD_COUNT, holds.size(), format.size(heldBytes), heldBytes)))));
+    }
+
+    private static Html followedLog(LocaleFormat format, WalStatus.Database database) {
+        return p(database.restorableUpTo()
+                .map(time -> text(
+                        OverviewMessage.WAL_RESTORABLE,
+                        database.volume(),
+                        format.moment(database.noGapSince().orElse(time)),
+                        format.exactMoment(time)))
+                .orElseGet(() -> text(OverviewMessage.WAL_NOT_RESTORABLE, database.volume())));
     }
 
     private static Html find() {
