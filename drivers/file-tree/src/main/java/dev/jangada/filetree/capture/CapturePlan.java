@@ -25,6 +25,7 @@ final class CapturePlan {
     private long pendingBytes;
     private boolean hasCoarseTimes;
     private boolean hasFilesToCut;
+    private boolean hasFilesThatCanTear;
     private PathSample changedFiles = PathSample.NONE;
     private PathSample changedDirectories = PathSample.NONE;
 
@@ -65,6 +66,7 @@ final class CapturePlan {
         pendingEntries++;
         pendingBytes += entry.node().size();
         hasFilesToCut |= entry.node().size() > Pieces.SMALL_FILE_BYTES;
+        hasFilesThatCanTear |= Rewrites.canTear(entry);
         hasCoarseTimes |= changed.equals(Instant.ofEpochSecond(changed.getEpochSecond()));
         return stored.map(entry::after).orElse(entry);
     }
@@ -91,6 +93,10 @@ final class CapturePlan {
     /** Whether a pending file can have several blobs. */
     boolean hasFilesToCut() {
         return hasFilesToCut;
+    }
+
+    boolean hasFilesThatCanTear() {
+        return hasFilesThatCanTear;
     }
 
     /** Whether a pending entry seems to be on a file system that stores times in whole seconds. */

@@ -98,7 +98,9 @@ final class DirectoryCapture implements AutoCloseable {
                 content.expect(planned);
             }
             awaitClockTick(plan);
-            rewrites.noteMapped(planned);
+            if (plan.hasFilesThatCanTear()) {
+                rewrites.noteMapped(planned);
+            }
             EntrySpool fetched = fetch(planned);
             Listing next = list();
             if (next.fingerprint().equals(listing.fingerprint())) {

@@ -39,7 +39,7 @@ final class Rewrites {
         return found;
     }
 
-    private static boolean canTear(Entry entry) {
+    static boolean canTear(Entry entry) {
         return entry.isFile()
                 && entry.node().size() > PAGE_BYTES
                 && !LOCK_TABLE.matcher(entry.node().name()).matches();

@@ -6,13 +6,12 @@ import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeAttributes;
 import dev.jangada.repository.format.NodeName;
 import dev.jangada.repository.format.NodeType;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,12 +21,16 @@ public final class EntrySpool implements AutoCloseable {
     private static final NodeType[] TYPES = NodeType.values();
     private static final Entry.State[] STATES = Entry.State.values();
 
+    /** More than the numbers that an entry has between two of its arrays. */
+    private static final int FIXED_BYTES = 128;
+
     private final Spool bytes;
-    private final DataOutputStream out;
+
+    /** An entry is written and read as a whole, because a call of a stream for each field takes three times as long. */
+    private ByteBuffer out = ByteBuffer.allocate(0);
 
     public EntrySpool(Path directory) {
         bytes = new Spool(directory);
-        out = new DataOutputStream(bytes);
     }
 
     /** Appends an entry, without its access time, owner names and subtree. */
@@ -35,49 +38,49 @@ public final class EntrySpool implements AutoCloseable {
     public void add(Entry entry) {
         Node node = entry.node();
         NodeAttributes attributes = node.attributes();
-        try {
-            out.writeByte(entry.state().ordinal());
-            write(entry.path().key().getBytes(StandardCharsets.ISO_8859_1));
-            out.writeByte(node.type().ordinal());
-            write(attributes.modified());
-            write(attributes.changed());
-            out.writeInt(attributes.permissions());
-            out.writeInt(attributes.uid());
-            out.writeInt(attributes.gid());
-            out.writeLong(node.inode());
-            out.writeLong(node.links());
-            out.writeLong(node.size());
-            write(NodeName.bytes(node.linkTarget()));
-            write(node.content());
-            out.writeLong(node.deviceId());
-            out.writeInt(node.extendedAttributes().size());
-            for (ExtendedAttribute attribute : node.extendedAttributes()) {
-                write(NodeName.bytes(attribute.name()));
-                write(attribute.value());
-            }
-            out.writeLong(entry.allocatedBytes());
-            write(entry.earlier());
-        } catch (IOException e) {
-            throw bytes.failure(e);
+        out.clear();
+        reserve(0).putInt(0).put((byte) entry.state().ordinal()).put((byte)
+                node.type().ordinal());
+        write(entry.path().key().getBytes(StandardCharsets.ISO_8859_1));
+        write(attributes.modified());
+        write(attributes.changed());
+        out.putInt(attributes.permissions()).putInt(attributes.uid()).putInt(attributes.gid());
+        out.putLong(node.inode()).putLong(node.links()).putLong(node.size());
+        write(NodeName.bytes(node.linkTarget()));
+        write(node.content());
+        out.putLong(node.deviceId()).putInt(node.extendedAttributes().size());
+        for (ExtendedAttribute attribute : node.extendedAttributes()) {
+            write(NodeName.bytes(attribute.name()));
+            write(attribute.value());
+        }
+        out.putLong(entry.allocatedBytes());
+        write(entry.earlier());
+        out.putInt(0, out.position() - Integer.BYTES);
+        bytes.write(out.array(), 0, out.position());
+    }
+
+    /** Makes room for some bytes, and for the numbers that follow them. */
+    private ByteBuffer reserve(int count) {
+        if (out.remaining() < count + FIXED_BYTES) {
+            out = ByteBuffer.allocate(out.position() + count + 2 * FIXED_BYTES).put(out.flip());
+        }
+        return out;
+    }
+
+    private void write(byte[] value) {
+        reserve(value.length).putInt(value.length).put(value);
+    }
+
+    private void write(List<Id> blobs) {
+        reserve(blobs.size() * Id.BYTES).putInt(blobs.size());
+        for (Id blob : blobs) {
+            blob.toBytes(out.array(), out.position());
+            out.position(out.position() + Id.BYTES);
         }
     }
 
-    private void write(byte[] value) throws IOException {
-        out.writeInt(value.length);
-        out.write(value);
-    }
-
-    private void write(List<Id> blobs) throws IOException {
-        byte[] ids = new byte[blobs.size() * Id.BYTES];
-        for (int i = 0; i < blobs.size(); i++) {
-            blobs.get(i).toBytes(ids, i * Id.BYTES);
-        }
-        write(ids);
-    }
-
-    private void write(Instant time) throws IOException {
-        out.writeLong(time.getEpochSecond());
-        out.writeInt(time.getNano());
+    private void write(Instant time) {
+        out.putLong(time.getEpochSecond()).putInt(time.getNano());
     }
 
     /** Returns the position after the last entry. */
@@ -91,53 +94,61 @@ public final class EntrySpool implements AutoCloseable {
     }
 
     Entries open(long from, long to) {
-        var in = new DataInputStream(bytes.open(from, to));
+        InputStream in = bytes.open(from, to);
+        var length = ByteBuffer.allocate(Integer.BYTES);
         return () -> {
             try {
-                int state = in.read();
-                return state < 0 ? null : read(STATES[state], in);
+                if (in.readNBytes(length.array(), 0, Integer.BYTES) == 0) {
+                    return null;
+                }
+                byte[] record = new byte[length.getInt(0)];
+                var _ = in.readNBytes(record, 0, record.length);
+                return read(ByteBuffer.wrap(record));
             } catch (IOException e) {
                 throw bytes.failure(e);
             }
         };
     }
 
-    private static Entry read(Entry.State state, DataInputStream in) throws IOException {
+    private static Entry read(ByteBuffer in) {
+        Entry.State state = STATES[in.get()];
+        NodeType type = TYPES[in.get()];
         var path = new TreePath(new String(array(in), StandardCharsets.ISO_8859_1));
-        NodeType type = TYPES[in.readByte()];
-        Instant modified = Instant.ofEpochSecond(in.readLong(), in.readInt());
-        Instant changed = Instant.ofEpochSecond(in.readLong(), in.readInt());
-        var attributes =
-                new NodeAttributes(in.readInt(), modified, modified, changed, in.readInt(), in.readInt(), "", "");
+        Instant modified = Instant.ofEpochSecond(in.getLong(), in.getInt());
+        Instant changed = Instant.ofEpochSecond(in.getLong(), in.getInt());
+        var attributes = new NodeAttributes(in.getInt(), modified, modified, changed, in.getInt(), in.getInt(), "", "");
         var node = new Node(
                 path.nodeName(),
                 type,
                 attributes,
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
                 NodeName.of(array(in)),
-                ids(array(in)),
+                ids(in),
                 Optional.empty(),
-                in.readLong(),
+                in.getLong(),
                 extendedAttributes(in));
-        return new Entry(path, node, state, in.readLong(), ids(array(in)));
+        return new Entry(path, node, state, in.getLong(), ids(in));
     }
 
-    private static byte[] array(DataInputStream in) throws IOException {
-        byte[] value = new byte[in.readInt()];
-        in.readFully(value);
+    private static byte[] array(ByteBuffer in) {
+        byte[] value = new byte[in.getInt()];
+        in.get(value);
         return value;
     }
 
-    private static List<Id> ids(byte[] bytes) {
-        var ids = new Id[bytes.length / Id.BYTES];
-        Arrays.setAll(ids, i -> Id.fromBytes(bytes, i * Id.BYTES));
+    private static List<Id> ids(ByteBuffer in) {
+        var ids = new Id[in.getInt()];
+        for (int i = 0; i < ids.length; i++) {
+            ids[i] = Id.fromBytes(in.array(), in.arrayOffset() + in.position());
+            in.position(in.position() + Id.BYTES);
+        }
         return List.of(ids);
     }
 
-    private static List<ExtendedAttribute> extendedAttributes(DataInputStream in) throws IOException {
-        var all = new ExtendedAttribute[in.readInt()];
+    private static List<ExtendedAttribute> extendedAttributes(ByteBuffer in) {
+        var all = new ExtendedAttribute[in.getInt()];
         for (int i = 0; i < all.length; i++) {
             all[i] = ExtendedAttribute.of(NodeName.of(array(in)), array(in));
         }
