@@ -130,10 +130,13 @@ final class DatabaseMomentsTest {
 
     @Test
     @Order(2)
-    void aCopyHasTheCommitsOfAMomentAfterARestart() {
+    void eachMomentHasItsCommitsAcrossARestart() {
+        var commits = new LoggedCommits(trial, SHOP);
+        commits.write(Postgres.POD, Postgres.CLAIM);
         mark();
         lab.kubectl("delete", "pod", Postgres.POD, "-n", SHOP);
         shop.startLoad();
+        commits.write(Postgres.POD, Postgres.CLAIM);
         String moment = momentBetween(this::mark, this::mark);
         awaitRestorable("shop/data-db-0");
 
@@ -145,6 +148,7 @@ final class DatabaseMomentsTest {
         assertThat(copy.query(MARKS)).isEqualTo("3");
         assertThat(recorder.err()).doesNotContain("is stored only up to");
         lab.kubectl("delete", "namespace", "copy", "--wait=false");
+        commits.assertRandomMoments();
     }
 
     @Test
@@ -217,11 +221,58 @@ final class DatabaseMomentsTest {
         trial.succeeds("restore", "resume", advice.group(2), "--yes");
         assertThat(shop.ordersOnceRunning()).isPositive();
         assertThat(shop.query(MARKS)).isEqualTo(marks);
-        lab.deleteNamespace(SHOP);
     }
 
     @Test
     @Order(7)
+    void aSuspendedRecorderCostsTheServerNoSpaceAndItsGapIsRefused() {
+        trial.succeeds("backup", "create", "--volumes");
+        awaitRestorable("shop/data-db-0");
+        String missed;
+        recorder.signal("STOP");
+        try {
+            Backoff.sleep(Duration.ofSeconds(3));
+            missed = momentBetween(this::mark, this::mark);
+            shop.query("SELECT txid_current(), pg_switch_wal(); CHECKPOINT; ".repeat(100));
+
+            assertThat(shop.query(
+                            "SELECT sum(size) <= pg_size_bytes(current_setting('max_wal_size')) FROM pg_ls_waldir()"))
+                    .isEqualTo("t");
+            assertThat(
+                            lab.exec(
+                                    SHOP,
+                                    Postgres.POD,
+                                    "for p in $(grep -l 'jangada-wa[l]' /proc/[0-9]*/cmdline); do ls -l ${p%/*}/fd/ ${p%/*}/cwd; done"))
+                    .as("what the recorder's shell has open")
+                    .contains("pipe:")
+                    .doesNotContain("/var/lib/postgresql");
+        } finally {
+            recorder.signal("CONT");
+        }
+        awaitRestorable("shop/data-db-0");
+        CliResult refused = backups.run("volumes", "exec", Postgres.CLAIM, "-n", SHOP, "--from", missed, "--", "true");
+        assertThat(refused.code()).as(refused.err()).isEqualTo(5);
+        assertThat(refused.err()).containsIgnoringWhitespaces("does not lead to that moment");
+    }
+
+    @Test
+    @Order(8)
+    void aRecoveryGivesALostDatabaseItsMoment() {
+        mark();
+        String marks = shop.query(MARKS);
+        String moment = momentBetween(() -> {}, this::mark);
+        awaitRestorable("shop/data-db-0");
+        lab.cluster().host("node1").shell("rm -r " + VolumeLab.LOCAL_PATH + "/*_shop_data-db-0*");
+
+        trial.succeeds("recover", "run", "--from", moment, "--yes");
+
+        assertThat(shop.ordersOnceRunning()).isPositive();
+        assertThat(shop.query(MARKS)).isEqualTo(marks);
+        lab.deleteNamespace(SHOP);
+    }
+
+    @Test
+    @Order(9)
     void bitnamisPrimaryAndItsStandbyGetTheSameMoment() throws IOException {
         new UsualWorkloads(lab).installPostgres();
         String apps = UsualWorkloads.NAMESPACE;
@@ -241,6 +292,27 @@ final class DatabaseMomentsTest {
                 TIMEOUT,
                 () -> inApps("postgresql-read-0", "SELECT sum(n) FROM marks").equals("11"),
                 () -> new LabException(lab.kubectl("logs", "-n", apps, "postgresql-read-0", "--tail=30")));
+    }
+
+    @Test
+    @Order(10)
+    void eachMomentOfBitnamisLayoutHasItsCommitsAcrossARestartAndAFailover() {
+        String apps = UsualWorkloads.NAMESPACE;
+        trial.succeeds("backup", "create", "--volumes");
+        awaitRestorable("apps/data-postgresql-0");
+        var commits = new LoggedCommits(trial, apps);
+        commits.write("postgresql-0", "data-postgresql-0");
+        lab.kubectl("delete", "pod", "postgresql-0", "-n", apps);
+        lab.awaitReady(apps, "postgresql-0");
+        commits.write("postgresql-0", "data-postgresql-0");
+        awaitRestorable("apps/data-postgresql-0");
+        lab.kubectl("scale", "statefulset/postgresql", "-n", apps, "--replicas=0");
+        lab.kubectl("wait", "pod/postgresql-0", "-n", apps, "--for=delete", "--timeout=2m");
+        assertThat(inApps("postgresql-read-0", "SELECT pg_promote()")).isEqualTo("t");
+        commits.write("postgresql-read-0", "data-postgresql-read-0");
+        awaitRestorable("apps/data-postgresql-read-0");
+
+        commits.assertRandomMoments();
         lab.deleteNamespace(apps);
     }
 
@@ -253,20 +325,24 @@ final class DatabaseMomentsTest {
     }
 
     @Test
-    @Order(8)
+    @Order(11)
     void cloudNativePgGetsAMomentAfterAFailoverFromTheBackupBeforeIt() throws IOException {
         var operator = new CloudNativePg(lab, true);
         operator.install();
         operator.createBank(BANK);
         trial.succeeds("backup", "create", "--volumes");
         awaitRestorable("bank/db-1");
+        var commits = new LoggedCommits(trial, BANK);
+        commits.write("db-1", "db-1");
         lab.kubectl("delete", "pod", "db-1", "-n", BANK);
         Wait.until(TIMEOUT, () -> operator.awaitHealthy(BANK).equals("db-2"), () -> new LabException(lab.diagnosis()));
+        commits.write("db-2", "db-2");
         String moment = momentBetween(
                 () -> lab.exec(BANK, "db-2", "psql -qc 'CREATE TABLE marks AS SELECT 1'"),
                 () -> lab.exec(BANK, "db-2", "psql -qc 'DROP TABLE marks'"));
         long transfers = operator.transfers(BANK, "db-2");
         awaitRestorable("bank/db-2");
+        commits.assertRandomMoments();
         lab.deleteNamespace(BANK);
 
         trial.succeeds("restore", "--from", moment, "-n", BANK, "--yes");
