@@ -11,6 +11,7 @@ import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryOptions;
 import dev.jangada.repository.backend.LocalBackend;
 import dev.jangada.volumes.follow.FollowReport;
+import dev.jangada.volumes.wal.RecentWal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,27 +21,39 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * What following its log costs PostgreSQL in a Pod of a kubeadm node, and whether the recorder keeps up. Peer: {@code pg_receivewal} on that
- * machine. pgbench has one client, so that the follower has a processor of its own. Needs root.
+ * machine. The server and pgbench have one processor, and everything else has the other. Needs root.
  */
 record WalBench(VolumeLab lab, Postgres server, Repository repository, Process recorder, Path folder) {
 
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 7;
     private static final int MEGABYTES_PER_SECOND = 20;
+    private static final int FLOOD_SECONDS = 45;
+    private static final Duration IDLE_TIME = Duration.ofSeconds(100);
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    private record Round(double transactionsPerSecond, double cpuShare) {}
+    /**
+     * @param cpuShare of the follower's own process
+     * @param otherCpuShare of everything on the other processor, such as the API server, the kubelet and the follower
+     */
+    private record Round(double transactionsPerSecond, double cpuShare, double otherCpuShare) {}
 
-    static void run(int seconds, Path jangada, Path scratch) throws IOException {
-        Path folder = Files.createTempDirectory(scratch, "wal-");
+    static void run(int seconds, Path jangada) throws IOException {
+        // A repository is on another machine, so its writes do not share a disk with the commits.
+        Path folder = Files.createTempDirectory(Path.of("/dev/shm"), "jangada-bench-wal-");
         try (VolumeLab lab = VolumeLab.start(0)) {
             lab.useGroupsForPods();
             lab.installPostgres();
             var server = new Postgres(lab, "shop");
-            server.create("local-path");
+            // The lab's image has small segments, and so keeps only a sixteenth of the usual log.
+            lab.apply(server.namespace(), Postgres.manifest("local-path").replace("imagePullPolicy: Never", """
+imagePullPolicy: Never
+          command: [sh, -ec, 'initdb --no-sync --no-locale --auth=trust && exec start-postgres']"""));
             lab.awaitReady(server.namespace(), Postgres.POD);
             lab.exec(server.namespace(), Postgres.POD, "pgbench --initialize --scale=5 --quiet");
             var user = BucketUser.withDirectory(
@@ -73,51 +86,66 @@ record WalBench(VolumeLab lab, Postgres server, Repository repository, Process r
         var streamed = new ArrayList<Round>();
         var followed = new ArrayList<Round>();
         awaitStored();
-        var _ = pgbench(seconds, "", recorder);
+        var _ = pgbench(3 * seconds, List.of(), recorder);
+        LongStream.of(ProcessHandle.current().pid(), recorder.pid()).forEach(pid -> taskset("0", pid));
         for (int round = 0; round < ROUNDS; round++) {
             awaitStored();
-            followed.add(pgbench(seconds, "", recorder));
+            followed.add(pinnedPgbench(seconds, recorder));
+            // This costs it its SSH connection, and the checkpoints below cause a gap. It warns of both.
             signalRecorder("STOP");
-            alone.add(pgbench(seconds, "", recorder));
+            alone.add(pinnedPgbench(seconds, recorder));
             Process peer = receiveWal();
             try {
-                streamed.add(pgbench(seconds, "", peer));
+                Wait.until(
+                        TIMEOUT,
+                        () -> server.query("SELECT state FROM pg_stat_replication")
+                                .equals("streaming"),
+                        () -> new IllegalStateException("pg_receivewal does not stream"));
+                streamed.add(pinnedPgbench(seconds, peer));
             } finally {
                 peer.destroyForcibly();
                 signalRecorder("CONT");
             }
         }
-        System.out.println("| pgbench | transactions a second | × alone | share of a processor |\n|---|---|---|---|");
+        System.out.println(
+                "| pgbench | transactions a second | × alone | follower's processor time | all other processor time |\n|---|---|---|---|---|");
         print("alone", alone, alone);
         print("with pg_receivewal", streamed, alone);
         print("with the recorder", followed, alone);
-        flood(seconds);
+        pinNode("0,1", "0,1");
+        taskset("0,1", recorder.pid());
+        flood();
+        idle();
     }
 
     private static void print(String name, List<Round> rounds, List<Round> alone) {
-        Function<List<Round>, Double> rate = some ->
-                Median.of(some.stream().map(Round::transactionsPerSecond).toList());
+
         System.out.printf(
-                "| %s | %.0f | %s | %.0f %% |%n",
+                "| %s | %.0f | %s | %.0f %% | %.0f %% |%n",
                 name,
-                rate.apply(rounds),
-                Median.ratio(rate.apply(rounds), rate.apply(alone)),
-                100 * Median.of(rounds.stream().map(Round::cpuShare).toList()));
+                Median.of(rounds.stream().map(Round::transactionsPerSecond).toList()),
+                // The speed of a virtual machine drifts, so only neighboring runs are compared.
+                Median.ratio(
+                        Median.of(IntStream.range(0, ROUNDS)
+                                .mapToObj(i -> rounds.get(i).transactionsPerSecond()
+                                        / alone.get(i).transactionsPerSecond())
+                                .toList()),
+                        1),
+                100 * Median.of(rounds.stream().map(Round::cpuShare).toList()),
+                100 * Median.of(rounds.stream().map(Round::otherCpuShare).toList()));
     }
 
     /** Writes records of 1 MB, which compress to about a half. */
-    private void flood(int seconds) {
+    private void flood() throws IOException {
         server.query("""
                 CREATE TABLE text (value text); ALTER TABLE text ALTER value SET STORAGE EXTERNAL;
                 INSERT INTO text SELECT string_agg(md5(n::text), '') FROM generate_series(1, 31250) n""");
-        lab.exec(
-                server.namespace(),
-                Postgres.POD,
-                "echo \"SELECT pg_logical_emit_message(true, 'bench', value) FROM text\" >/tmp/flood.sql");
+        Path script = Files.writeString(
+                folder.resolve("flood.sql"), "SELECT pg_logical_emit_message(true, 'bench', value) FROM text");
         awaitStored();
         Duration worst = Duration.ZERO;
-        try (Background<Round> load = Background.start(
-                () -> pgbench(2 * seconds, "--file=/tmp/flood.sql --rate=" + MEGABYTES_PER_SECOND, recorder))) {
+        try (Background<Round> load = Background.start(() ->
+                pgbench(FLOOD_SECONDS, List.of("--file=" + script, "--rate=" + MEGABYTES_PER_SECOND), recorder))) {
             while (!load.isDone()) {
                 worst = Collections.max(List.of(worst, Duration.between(storedUpTo(), Instant.now())));
                 Backoff.sleep(Duration.ofMillis(500));
@@ -130,28 +158,81 @@ record WalBench(VolumeLab lab, Postgres server, Repository repository, Process r
         }
     }
 
-    private Round pgbench(int seconds, String options, Process follower) {
+    /** Nothing is deleted meanwhile, as under object lock. */
+    private void idle() {
+        server.query("CHECKPOINT");
+        awaitStored();
+        // The server logs its running transactions once more.
+        Backoff.sleep(Duration.ofSeconds(20));
+        var recent = new RecentWal(repository, "bench");
+        Set<RecentWal.Name> before = Set.copyOf(recent.among(repository.recent().list()));
+        Backoff.sleep(IDLE_TIME);
+        long bytes = recent.among(repository.recent().list()).stream()
+                .filter(name -> !before.contains(name))
+                .mapToLong(RecentWal.Name::storedBytes)
+                .sum();
+        System.out.printf(
+                "Idle, it stored %d bytes in %d s, or %.2f MB a day.%n",
+                bytes, IDLE_TIME.toSeconds(), bytes / 1e6 * Duration.ofDays(1).dividedBy(IDLE_TIME));
+    }
+
+    private static void taskset(String processors, long pid) {
+        var _ = Run.of(List.of("taskset", "-apc", processors, Long.toString(pid)), Map.of());
+    }
+
+    /** The process that sends the log to pg_receivewal counts as a part of the follower. */
+    private void pinNode(String ofServer, String ofOthers) {
+        var _ = lab.cluster().hosts().getFirst().shell("""
+cd /proc
+for pid in [0-9]*; do
+  if grep -qsx postgres $pid/comm && ! grep -qs walsender $pid/cmdline; then list=%s; else list=%s; fi
+  taskset -apc $list $pid >/dev/null 2>&1 || true
+done""".formatted(ofServer, ofOthers));
+    }
+
+    private Round pinnedPgbench(int seconds, Process follower) {
+        pinNode("1", "0");
+        server.query("CHECKPOINT");
+        return pgbench(seconds, List.of(), follower);
+    }
+
+    private Round pgbench(int seconds, List<String> options, Process follower) {
+        var command = new ArrayList<>(List.of("taskset", "-c", "1"));
+        command.addAll(client("pgbench"));
+        command.addAll(List.of("--dbname=postgres", "--no-vacuum", "--time=" + seconds));
+        command.addAll(options);
         Duration before = follower.info().totalCpuDuration().orElseThrow();
-        String report =
-                lab.exec(server.namespace(), Postgres.POD, "pgbench --no-vacuum --time=" + seconds + " " + options);
+        long idleBefore = idleTicks();
+        String report = Run.of(command, Map.of()).output();
         Duration cpu = follower.info().totalCpuDuration().orElseThrow().minus(before);
         return new Round(
                 Double.parseDouble(report.replaceFirst("(?s).*tps = ([0-9.]+).*", "$1")),
-                cpu.toMillis() / 1e3 / seconds);
+                cpu.toMillis() / 1e3 / seconds,
+                1 - (idleTicks() - idleBefore) / 100.0 / seconds);
     }
 
-    private Process receiveWal() throws IOException {
+    /** The hundredths of a second in which the first processor was idle, or waited for a disk. */
+    private static long idleTicks() {
+        String[] fields = Run.of(List.of("grep", "^cpu0 ", "/proc/stat"), Map.of())
+                .output()
+                .split(" ", -1);
+        return Long.parseLong(fields[4]) + Long.parseLong(fields[5]);
+    }
+
+    private List<String> client(String program) {
         SystemdHost node = lab.cluster().hosts().getFirst();
         String pid = node.shell("grep -lx postgres /proc/[0-9]*/comm | cut -d/ -f3 | sort -n | head -1")
                 .strip();
-        return new ProcessBuilder(
-                        Parts.path("postgresql-18").resolve("pg_receivewal").toString(),
-                        "--host=" + node.whileRunning("/proc/" + pid + "/root/tmp"),
-                        "--username=postgres",
-                        "--no-loop",
-                        "--directory=" + Files.createTempDirectory(folder, "received-"))
-                .inheritIO()
-                .start();
+        return List.of(
+                Parts.path("postgresql-18").resolve(program).toString(),
+                "--host=" + node.whileRunning("/proc/" + pid + "/root/tmp"),
+                "--username=postgres");
+    }
+
+    private Process receiveWal() throws IOException {
+        var command = new ArrayList<>(client("pg_receivewal"));
+        command.addAll(List.of("--no-loop", "--directory=" + Files.createTempDirectory(folder, "received-")));
+        return new ProcessBuilder(command).inheritIO().start();
     }
 
     private void signalRecorder(String name) {
