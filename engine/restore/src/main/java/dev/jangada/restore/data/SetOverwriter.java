@@ -67,7 +67,8 @@ record SetOverwriter(DataRun run, VolumeTasks tasks) {
         forEach(due, volume -> {
             volume.write();
             if (oneAtATime && !volume.equals(due.getLast().inPlace)) {
-                volume.unmount();
+                // The files are on the disk, so the next Pod can start while the kubelet unmounts them.
+                volume.dropHelper();
             }
         });
         // Only now, so that a resumed restore compares all volumes again: a Pod may have run on one meanwhile.
