@@ -18,6 +18,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.util.Arrays;
@@ -119,8 +120,32 @@ public final class AotTraining {
             // It has no volumes either.
             Main.run(terminal, "backup", "create", "--volumes", "--config", settings, "--kubeconfig", kubeconfig);
             run(terminal, "volumes", "list", "--config", settings);
+            useBucket(terminal, scratch, server.url() + AotTrainingBucket.PATH);
         }
         loadVolumeClasses();
+    }
+
+    private static void useBucket(Terminal terminal, Path scratch, String url) throws IOException {
+        var files = Map.of(
+                "bucket-keys",
+                "AWS_ACCESS_KEY_ID=training\nAWS_SECRET_ACCESS_KEY=training\n",
+                "bucket-passphrase",
+                "only for the training");
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Files.setPosixFilePermissions(
+                    Files.writeString(scratch.resolve(file.getKey()), file.getValue()),
+                    PosixFilePermissions.fromString("rw-------"));
+        }
+        String yaml = """
+                cluster: {name: bucket, kubeconfig: kubeconfig}
+                repository:
+                  {url: 's3:%s', caFile: server.crt, credentialsFile: bucket-keys, passwordFile: bucket-passphrase, cache: none}
+                """.formatted(url);
+        String settings =
+                Files.writeString(scratch.resolve("bucket.yaml"), yaml).toString();
+        run(terminal, "repository", "init", "--config", settings);
+        run(terminal, "backup", "create", "--config", settings);
+        run(terminal, "get", "namespaces", "--from", "backup:latest", "--config", settings);
     }
 
     /** Copying volume data needs root on a node, which a build does not have. */

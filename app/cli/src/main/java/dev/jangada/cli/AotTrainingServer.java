@@ -1,5 +1,6 @@
 package dev.jangada.cli;
 
+import dev.jangada.cli.AotTrainingBucket.Answer;
 import dev.jangada.kube.model.BuiltinKinds;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.security.KeyStore;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,7 +27,8 @@ import javax.net.ssl.SSLServerSocket;
 
 /**
  * The API server of the {@link AotTraining}. It has two kinds with some thousand objects; and, behind the path {@link #EMPTY}, all kinds
- * without objects, where objects can be created. So the runtime also learns TLS, long lists and many writes.
+ * without objects, where objects can be created. So the runtime also learns TLS, long lists and many writes. It also serves the
+ * {@link AotTrainingBucket}.
  */
 final class AotTrainingServer implements AutoCloseable {
 
@@ -50,6 +53,7 @@ final class AotTrainingServer implements AutoCloseable {
             {"metadata":{"name":"m-%d","namespace":"shop","uid":"u-%1$d","resourceVersion":"%1$d","creationTimestamp":"2026-01-01T00:00:00Z","labels":{"app":"web"},"managedFields":[{"manager":"kubectl","operation":"Update","fieldsType":"FieldsV1","fieldsV1":{"f:data":{}}}]},"data":{"a":"é \\"quoted\\"","b":"line\\nline"}}""";
 
     private final SSLServerSocket socket;
+    private final AotTrainingBucket bucket = new AotTrainingBucket();
 
     private AotTrainingServer(SSLServerSocket socket) {
         this.socket = socket;
@@ -90,30 +94,37 @@ final class AotTrainingServer implements AutoCloseable {
         }
     }
 
-    private static void serve(Socket connection) {
+    private void serve(Socket connection) {
         // One character is one byte.
         try (connection;
                 var in = new BufferedReader(
                         new InputStreamReader(connection.getInputStream(), StandardCharsets.ISO_8859_1))) {
             OutputStream out = connection.getOutputStream();
             for (String request = in.readLine(); request != null; request = in.readLine()) {
-                int length = 0;
+                var headers = new HashMap<String, String>();
                 for (String header = in.readLine(); header != null && !header.isEmpty(); header = in.readLine()) {
-                    if (header.toLowerCase(Locale.ROOT).startsWith("content-length:")) {
-                        length = Integer.parseInt(
-                                header.substring("content-length:".length()).strip());
-                    }
+                    String[] parts = header.split(":", 2);
+                    headers.put(parts[0].toLowerCase(Locale.ROOT), parts[1].strip());
                 }
+                if (headers.containsKey("expect")) {
+                    out.write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                }
+                int length = Integer.parseInt(headers.getOrDefault("content-length", "0"));
                 var sent = new char[length];
                 for (int read = 0; read < length; ) {
                     read += Math.max(0, in.read(sent, read, length - read));
                 }
-                byte[] body = answer(request.split(" ")[1], new String(sent));
-                out.write(("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nDate: "
+                String method = request.split(" ")[0];
+                String url = request.split(" ")[1];
+                Answer answer = url.startsWith(AotTrainingBucket.PATH)
+                        ? bucket.answer(method, url, headers.getOrDefault("range", ""), new String(sent))
+                        : new Answer(200, new String(answer(url, new String(sent)), StandardCharsets.ISO_8859_1));
+                byte[] body = answer.body().getBytes(StandardCharsets.ISO_8859_1);
+                out.write(("HTTP/1.1 " + answer.status() + " OK\r\nContent-Type: application/json\r\nDate: "
                                 + DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC))
                                 + "\r\nContent-Length: " + body.length + "\r\n\r\n")
                         .getBytes(StandardCharsets.US_ASCII));
-                out.write(body);
+                out.write(body, 0, method.equals("HEAD") ? 0 : body.length);
                 out.flush();
             }
         } catch (IOException _) {
