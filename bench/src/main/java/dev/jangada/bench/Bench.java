@@ -26,10 +26,13 @@ public final class Bench {
             "wal",
             "volumes",
             "volume-data",
+            "volume-commands",
+            "volume-history",
             "volume-restore",
             "outage",
             "pause",
             "move",
+            "move-database",
             "images",
             "volumes-scale",
             "volumes-nodes",
@@ -118,7 +121,10 @@ public final class Bench {
                         root,
                         application,
                         scratch);
-            case "wal" -> WalBench.run(or(sizes, 15).getFirst(), jangada, scratch);
+            case "volume-commands" -> VolumeCommandsBench.run(false, or(sizes, 30, 300), root, application, scratch);
+            case "volume-history" -> VolumeCommandsBench.run(true, or(sizes, 10, 100), root, application, scratch);
+            case "move-database" -> MoveBench.runWithDatabase(or(sizes, 2_000).getFirst(), jangada, scratch);
+            case "wal" -> WalBench.run(or(sizes, 9).getFirst(), jangada);
             case "volume-restore" -> VolumeRestoreBench.run(jangada, scratch);
             case "outage" -> OutageBench.run(or(sizes, 100).getFirst(), root, application, scratch);
             case "move" -> MoveBench.run(or(sizes, 500, 5_000), jangada, scratch);

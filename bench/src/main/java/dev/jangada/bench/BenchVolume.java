@@ -19,9 +19,10 @@ final class BenchVolume {
     private final SystemdHost node;
     private final String path;
     private final Path directory;
-    private final SplittableRandom random = new SplittableRandom(1);
+    private final SplittableRandom random;
 
-    BenchVolume(SystemdHost node, String path) {
+    BenchVolume(SystemdHost node, String path, long seed) {
+        this.random = new SplittableRandom(seed);
         this.node = node;
         this.path = path;
         var _ = node.shell("mkdir -p " + path);

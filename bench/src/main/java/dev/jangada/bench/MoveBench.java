@@ -4,6 +4,7 @@ import dev.jangada.filetree.Transfer;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.LabException;
 import dev.jangada.lab.Wait;
+import dev.jangada.lab.storage.Postgres;
 import dev.jangada.lab.storage.Shop;
 import dev.jangada.lab.storage.VolumeLab;
 import java.io.IOException;
@@ -27,17 +28,35 @@ record MoveBench(Path jangada, Path folder, VolumeLab source, VolumeLab target) 
     /** A backup reads files again until they have reached this age. Those of a real application have. */
     private static final Duration FILE_AGE = Transfer.DEFAULT.settleTime();
 
+    private static final int MEGABYTES_PER_SCALE = 15;
+    private static final int UPDATES_PER_SECOND = 20;
+
+    private interface Measurement {
+        void take(MoveBench bench) throws IOException;
+    }
+
     static void run(List<Integer> megabytes, Path jangada, Path scratch) throws IOException {
+        withClusters(jangada, scratch, bench -> bench.measureAll(megabytes));
+    }
+
+    /** The downtime of a database under scattered updates. Limit: hashing its files. */
+    static void runWithDatabase(int megabytes, Path jangada, Path scratch) throws IOException {
+        withClusters(jangada, scratch, bench -> bench.measureDatabase(megabytes));
+    }
+
+    private static void withClusters(Path jangada, Path scratch, Measurement measurement) throws IOException {
         Path folder = Files.createTempDirectory(scratch, "move-");
         try (VolumeLab source = VolumeLab.start(0);
                 VolumeLab target = VolumeLab.start(0)) {
-            new MoveBench(jangada, folder, source, target).measureAll(megabytes);
+            var bench = new MoveBench(jangada, folder, source, target);
+            bench.setUp();
+            measurement.take(bench);
         } finally {
             Fillings.delete(folder);
         }
     }
 
-    private void measureAll(List<Integer> sizes) throws IOException {
+    private void setUp() throws IOException {
         Path keys = Files.createDirectory(folder.resolve(".ssh"));
         Files.copy(source.cluster().privateKey(), keys.resolve("id_ed25519"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.copy(target.cluster().privateKey(), keys.resolve("id_ecdsa"), StandardCopyOption.COPY_ATTRIBUTES);
@@ -54,6 +73,46 @@ record MoveBench(Path jangada, Path folder, VolumeLab source, VolumeLab target) 
             jangada("setup --cluster %s --no-schedule --kubeconfig %s -r %s --password-file %s"
                     .formatted(name, lab.cluster().kubeconfig(), folder.resolve(name), passphrase));
         });
+    }
+
+    private void measureDatabase(int megabytes) throws IOException {
+        var database = new Postgres(source, "shop");
+        database.create("local-path");
+        source.awaitReady(database.namespace(), Postgres.POD);
+        source.exec(
+                database.namespace(),
+                Postgres.POD,
+                "pgbench --initialize --quiet --scale=" + megabytes / MEGABYTES_PER_SCALE);
+        database.query("CHECKPOINT");
+        jangada("move --cluster old --to new -n shop");
+        long start = System.nanoTime();
+        // The server deletes some files meanwhile.
+        var _ = source.cluster()
+                .host("node1")
+                .shell("find " + VolumeLab.LOCAL_PATH + " -type f -exec sha256sum {} + || true");
+        double hashing = (System.nanoTime() - start) / 1e9;
+        source.exec(
+                database.namespace(),
+                Postgres.POD,
+                "setsid pgbench --no-vacuum --builtin=simple-update --rate=" + UPDATES_PER_SECOND
+                        + " --time=3600 </dev/null >/dev/null 2>&1 &");
+        double downtime = Json.mapper()
+                .readTree(jangada("move --cluster old --switch -o json -n shop"))
+                .path("downtimeSeconds")
+                .asDouble();
+        String updates = new Postgres(target, "shop")
+                .query(
+                        "SELECT count(*) FROM pgbench_history HAVING sum(delta) = (SELECT sum(abalance) FROM pgbench_accounts)");
+        System.out.printf(
+                "| database | updates | hashing | downtime | more than hashing |%n|---|---|---|---|---|%n| %d MB | %d | %s | %s | %s |%n",
+                megabytes,
+                Long.parseLong(updates),
+                Median.seconds(hashing),
+                Median.seconds(downtime),
+                Median.seconds(downtime - hashing));
+    }
+
+    private void measureAll(List<Integer> sizes) throws IOException {
         for (int megabytes : sizes) {
             shop(megabytes).install("config=first");
             shop(megabytes).upload(megabytes);

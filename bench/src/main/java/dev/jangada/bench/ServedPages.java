@@ -9,7 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
-/** The web pages of {@code jangada serve} about a repository, without a cluster, and a browser that is signed in. */
+/** The web pages of {@code jangada serve} and a browser that is signed in. */
 final class ServedPages implements AutoCloseable {
 
     /** The mark of a page that says that another one is still being read. */
@@ -29,11 +29,14 @@ final class ServedPages implements AutoCloseable {
     }
 
     static ServedPages start(RepositoryCommands commands) throws IOException {
-        var builder = new ProcessBuilder(commands.command(
-                        "serve", "--cluster", RepositoryCommands.CLUSTER, "--kubeconfig", "/nonexistent"))
-                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        var builder = new ProcessBuilder(
+                commands.command("serve", "--cluster", RepositoryCommands.CLUSTER, "--kubeconfig", "/nonexistent"));
         builder.environment().putAll(commands.environment());
-        Process server = builder.start();
+        return start(builder);
+    }
+
+    static ServedPages start(ProcessBuilder serve) throws IOException {
+        Process server = serve.redirectError(ProcessBuilder.Redirect.DISCARD).start();
         // Not closed: the server writes on.
         BufferedReader out = server.inputReader();
         String link = out.readLine();
@@ -52,6 +55,13 @@ final class ServedPages implements AutoCloseable {
             Thread.onSpinWait();
         }
         return (System.nanoTime() - begin) / 1e9;
+    }
+
+    /** The same with the memory of the server afterwards. */
+    Run open(String path) throws IOException {
+        var took = Duration.ofNanos((long) (seconds(path) * 1e9));
+        Run.Memory memory = Run.Memory.of(server.pid());
+        return new Run(took, memory.peak(), memory.anonymous(), "");
     }
 
     private String ask(String url) throws IOException {

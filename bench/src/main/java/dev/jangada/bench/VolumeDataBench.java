@@ -44,7 +44,7 @@ final class VolumeDataBench {
         this.node = cluster.hosts().getFirst();
         this.s3 = s3;
         this.sshd = sshd;
-        this.volume = new BenchVolume(node, VolumeLab.LOCAL_PATH + "/" + CLAIM);
+        this.volume = new BenchVolume(node, VolumeLab.LOCAL_PATH + "/" + CLAIM, 1);
         this.rustic = Optional.ofNullable(System.getenv("JANGADA_RUSTIC"));
     }
 
