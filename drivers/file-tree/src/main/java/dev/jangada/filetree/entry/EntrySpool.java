@@ -26,7 +26,7 @@ public final class EntrySpool implements AutoCloseable {
 
     private final Spool bytes;
 
-    /** An entry is written and read as a whole, because a call of a stream for each field takes three times as long. */
+    /** An entry is written and read as a whole, because a call of a stream for each field slows down a backup of many files. */
     private ByteBuffer out = ByteBuffer.allocate(0);
 
     public EntrySpool(Path directory) {
@@ -39,8 +39,10 @@ public final class EntrySpool implements AutoCloseable {
         Node node = entry.node();
         NodeAttributes attributes = node.attributes();
         out.clear();
-        reserve(0).putInt(0).put((byte) entry.state().ordinal()).put((byte)
-                node.type().ordinal());
+        // The length comes first, and is known last.
+        reserve(0).putInt(0);
+        out.put((byte) entry.state().ordinal());
+        out.put((byte) node.type().ordinal());
         write(entry.path().key().getBytes(StandardCharsets.ISO_8859_1));
         write(attributes.modified());
         write(attributes.changed());

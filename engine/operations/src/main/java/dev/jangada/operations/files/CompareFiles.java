@@ -99,18 +99,9 @@ public record CompareFiles(
                                         .require(old.name(), cluster.notices()::warn),
                                 differences));
         if (summary.counts.isEmpty()) {
-            var _ = new VolumePaths(volumes)
-                    .require(
-                            old,
-                            path,
-                            cluster.hints()
-                                    .command(
-                                            "jangada",
-                                            "volumes",
-                                            "ls",
-                                            old.name().toString(),
-                                            "--from",
-                                            before.toString()));
+            String list = cluster.hints()
+                    .command("jangada", "volumes", "ls", old.name().toString(), "--from", before.toString());
+            var _ = new VolumePaths(volumes).require(old, path, list);
         }
         return summary;
     }

@@ -32,13 +32,11 @@ record ReplayFiles(StoredTree files, StoredData.Replay replay, WalChain chain) {
     static ReplayFiles of(WalCatalog catalog, VolumeName volume, StoredTree files, StoredData.Replay replay) {
         WalStream stream = catalog.stream(replay.stream())
                 .orElseThrow(() -> new Problem(ExitCode.FAILED, VolumeRestoreMessage.WAL_GONE, volume.toString()));
-
         return new ReplayFiles(files, replay, new WalChain(catalog, stream));
     }
 
     void write(HostDirectory directory, Transfer transfer) {
         Timelines timelines = chain.last().timelines().upTo(replay.to());
-
         String owned = replay.dataDirectory()
                 .map(data -> data + "/" + ControlFile.PATH)
                 .orElseGet(this::anySegment);
@@ -85,7 +83,6 @@ record ReplayFiles(StoredTree files, StoredData.Replay replay, WalChain chain) {
                 WalChain.writeZeros(start + segmentBytes - end, out);
             });
         }
-
         for (long end : timelines.ends().values()) {
             Timelines next = timelines.upTo(end + 1);
             String path = directory + "/" + Timelines.historyName(next.current());
