@@ -5,6 +5,7 @@ import dev.jangada.cli.common.GlobalOptions;
 import dev.jangada.cli.common.Jangada;
 import dev.jangada.cli.terminal.Input;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.files.PrivateFiles;
 import dev.jangada.kube.dump.DumpSource;
 import dev.jangada.kube.model.Json;
 import dev.jangada.operations.source.SourceName;
@@ -15,10 +16,11 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.util.Arrays;
@@ -132,9 +134,10 @@ public final class AotTraining {
                 "bucket-passphrase",
                 "only for the training");
         for (Map.Entry<String, String> file : files.entrySet()) {
-            Files.setPosixFilePermissions(
-                    Files.writeString(scratch.resolve(file.getKey()), file.getValue()),
-                    PosixFilePermissions.fromString("rw-------"));
+            try (FileChannel out = PrivateFiles.open(
+                    scratch.resolve(file.getKey()), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                out.write(StandardCharsets.UTF_8.encode(file.getValue()));
+            }
         }
         String yaml = """
                 cluster: {name: bucket, kubeconfig: kubeconfig}
