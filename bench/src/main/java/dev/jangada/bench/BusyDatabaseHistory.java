@@ -36,7 +36,7 @@ final class BusyDatabaseHistory {
 
     static final VolumeName VOLUME = new VolumeName("shop", "database");
 
-    private static final int NIGHTS = 30;
+    private static final int KEPT_NIGHTS = 30;
     private static final int PIECES_PER_FILE = 8192;
     private static final int CHANGED_PERCENT = 15;
 
@@ -45,13 +45,13 @@ final class BusyDatabaseHistory {
     static void store(Path directory, Path passphrase, int files) throws IOException {
         var random = new SplittableRandom(1);
         var pieces = new Id[files * PIECES_PER_FILE];
-        Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofDays(NIGHTS));
+        Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofDays(KEPT_NIGHTS));
         try (Repository repository = Repository.open(
                         new LocalBackend(directory),
                         Files.readString(passphrase).strip().toCharArray(),
                         RepositoryOptions.defaults());
                 VolumeWriters writers = new VolumeStore(repository).writers(_ -> Optional.empty())) {
-            for (int night = 0; night < NIGHTS; night++) {
+            for (int night = 0; night < KEPT_NIGHTS; night++) {
                 Instant time = start.plus(Duration.ofDays(night));
                 try (VolumeWriter writer = writers.write(
                         new Origin(RepositoryCommands.CLUSTER, Optional.empty(), Optional.empty(), "jangada bench"),

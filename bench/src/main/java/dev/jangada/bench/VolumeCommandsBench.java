@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 final class VolumeCommandsBench {
 
     private static final int FILES_PER_VOLUME = 100;
-    private static final String FIRST = "data-0";
-    private static final String LATEST = "--from=backup:latest";
+    private static final String FIRST_CLAIM = "data-0";
+    private static final String FROM_LATEST = "--from=backup:latest";
 
     /** Each row has a cell for each size. */
     private final Map<String, List<Run>> rows = new LinkedHashMap<>();
@@ -83,13 +83,14 @@ final class VolumeCommandsBench {
         BucketUser user = prepare(count, "claims-" + count, "transport: ssh");
         time(user, "volumes plan");
         add("`backup create`", user.backUp(count, 1));
-        time(user, "volumes ls", FIRST, "-R");
-        time(user, "volumes cat", FIRST, "directory-0/file-7");
-        time(user, "volumes diff", FIRST, "backup:latest", "backup:latest");
-        time(user, "volumes restore", FIRST, "-n", "default", LATEST, "--yes");
+        time(user, "volumes ls", FIRST_CLAIM, "-R");
+        time(user, "volumes cat", FIRST_CLAIM, "directory-0/file-7");
+        time(user, "volumes diff", FIRST_CLAIM, "backup:latest", "backup:latest");
+        time(user, "volumes restore", FIRST_CLAIM, "-n", "default", FROM_LATEST, "--yes");
         add(
                 "the same of five PVCs",
-                user.run(("volumes restore data-1 data-2 data-3 data-4 data-5 -n default --yes " + LATEST).split(" ")));
+                user.run(("volumes restore data-1 data-2 data-3 data-4 data-5 -n default --yes " + FROM_LATEST)
+                        .split(" ")));
         time(user, "backup verify", "latest", "--volumes");
         time(user, "status");
         timeRepository(user, "file-7");
@@ -102,7 +103,7 @@ final class VolumeCommandsBench {
         BusyDatabaseHistory.store(s3.data().resolve(bucket), BackupPlace.password(folder.resolve(bucket)), gigabytes);
         // A cold cache would hide the rest.
         var _ = user.run("volumes", "ls", BusyDatabaseHistory.VOLUME.toString());
-        new BenchVolume(lab.cluster().hosts().getFirst(), VolumeLab.LOCAL_PATH + "/" + FIRST, gigabytes)
+        new BenchVolume(lab.cluster().hosts().getFirst(), VolumeLab.LOCAL_PATH + "/" + FIRST_CLAIM, gigabytes)
                 .writePages(100, 1, false);
         try (var memory = new JobMemory(lab.cluster().api())) {
             Run backup = user.backUp(1, 1);
@@ -110,13 +111,13 @@ final class VolumeCommandsBench {
             add("that Job", new Run(backup.took(), memory.peak(), memory.peak(), ""));
         }
         user.setVolumes("transport: ssh");
-        time(user, "volumes restore", FIRST, "-n", "default", LATEST, "--yes");
+        time(user, "volumes restore", FIRST_CLAIM, "-n", "default", FROM_LATEST, "--yes");
         time(
                 user,
                 "volumes restore --to-dir",
                 folder.resolve("restored-" + gigabytes).toString(),
                 BusyDatabaseHistory.VOLUME.toString(),
-                LATEST);
+                FROM_LATEST);
         timeRepository(user, "16384.0007");
     }
 

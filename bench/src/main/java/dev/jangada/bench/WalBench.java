@@ -31,7 +31,7 @@ import java.util.stream.LongStream;
  */
 record WalBench(VolumeLab lab, Postgres server, Repository repository, Process recorder, Path folder) {
 
-    private static final int ROUNDS = 7;
+    private static final int ROUNDS_PER_MEDIAN = 7;
     private static final int MEGABYTES_PER_SECOND = 20;
     private static final int FLOOD_SECONDS = 45;
     private static final Duration IDLE_TIME = Duration.ofSeconds(100);
@@ -88,7 +88,7 @@ imagePullPolicy: Never
         awaitStored();
         var _ = pgbench(3 * seconds, List.of(), recorder);
         LongStream.of(ProcessHandle.current().pid(), recorder.pid()).forEach(pid -> taskset("0", pid));
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < ROUNDS_PER_MEDIAN; round++) {
             awaitStored();
             followed.add(pinnedPgbench(seconds, recorder));
             // This costs it its SSH connection, and the checkpoints below cause a gap. It warns of both.
@@ -126,7 +126,7 @@ imagePullPolicy: Never
                 Median.of(rounds.stream().map(Round::transactionsPerSecond).toList()),
                 // The speed of a virtual machine drifts, so only neighboring runs are compared.
                 Median.ratio(
-                        Median.of(IntStream.range(0, ROUNDS)
+                        Median.of(IntStream.range(0, ROUNDS_PER_MEDIAN)
                                 .mapToObj(i -> rounds.get(i).transactionsPerSecond()
                                         / alone.get(i).transactionsPerSecond())
                                 .toList()),
