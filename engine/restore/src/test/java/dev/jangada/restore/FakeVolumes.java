@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A stand-in for the volume backups and the files on the nodes. The content of a volume is one word. */
@@ -33,8 +34,13 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
     /** As with a provisioner that gives every volume the same directory. */
     volatile boolean newVolumesHaveFiles;
 
+    volatile int parallelVolumes = 4;
+
     /** Runs when a volume is half written. */
     volatile Runnable whileWriting = () -> {};
+
+    /** The same, with the key of its content. */
+    volatile Consumer<String> whileWritingTo = _ -> {};
 
     volatile Runnable whileConnecting = () -> {};
     volatile Runnable whileChecking = () -> {};
@@ -132,6 +138,7 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
                 nodes.put(volume.name(), helperPod.tree().at("/spec/nodeName").asText());
                 contents.put(place, HALF);
                 whileWriting.run();
+                whileWritingTo.accept(place);
                 contents.put(place, files.id());
             }
 
@@ -161,7 +168,7 @@ final class FakeVolumes implements VolumeBackups, VolumeAccess {
 
     @Override
     public HostWorkers.Limits parallelism() {
-        return new HostWorkers.Limits(4, 4, 4);
+        return new HostWorkers.Limits(4, 4, parallelVolumes);
     }
 
     @Override

@@ -18,10 +18,13 @@ import dev.jangada.restore.data.DataMarks;
 import dev.jangada.restore.data.OutdatedWrites;
 import dev.jangada.restore.plan.OverwritePlanner;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -311,10 +314,18 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     @Test
     void noWorkloadOfASetRunsBeforeAllItsVolumesAreWritten() {
         List<String> volumes = replicatedApplication("set");
-        var writes = new AtomicInteger();
-        files.whileWriting = () -> {
+        var hasFailed = new AtomicBoolean();
+        files.whileWritingTo = volume -> {
             assertThat(pods("set")).isEmpty();
-            if (writes.incrementAndGet() == 2) {
+            if (volume.equals(volumes.get(1)) && !hasFailed.getAndSet(true)) {
+                until(
+                        () -> Collections.frequency(
+                                        volumes.stream()
+                                                .map(files.contents::get)
+                                                .toList(),
+                                        FakeVolumes.BACKED_UP)
+                                == 2,
+                        "the others are written");
                 files.contents.put(volumes.get(1), CURRENT);
                 throw new Problem(ExitCode.REFUSED, RestoreMessage.BECAUSE, "too small");
             }
@@ -327,7 +338,7 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
         assertThat(activeWorkloads("set")).isZero();
         assertThat(planOverwrite("set", SET, List.of()).header().obstacles())
                 .containsExactly(Reason.of(
-                        RestoreMessage.DATA_SET_BEGUN, Restoring.folder(plan).id(), "data-db-0"));
+                        RestoreMessage.DATA_SET_BEGUN, Restoring.folder(plan).id(), "data-db-0 uploads"));
 
         files.contents.put(volumes.getFirst(), "changed by a Pod");
         assertThat(DataResult.of(apply(plan, live)).volumes()).isEqualTo(3);
@@ -353,7 +364,7 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     @Test
     void volumesAreMountedAndSavedWhileTheirPodsRun() {
         List<String> volumes = replicatedApplication("ahead");
-        var mounted = new HashSet<String>();
+        Set<String> mounted = ConcurrentHashMap.newKeySet();
         files.whileSavingAhead = () -> {
             assertThat(pods("ahead")).hasSize(3);
             mounted.addAll(names("ahead", "pods"));
@@ -459,6 +470,8 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
     @Test
     void aPodThatCannotStartEndsTheEarlySaveAndALostHelperPodIsReplaced() {
         List<String> volumes = replicatedApplication("rollout");
+        // The others wait for their turn, as in a large set.
+        files.parallelVolumes = 1;
         var saves = new AtomicInteger();
         files.whileSavingAhead = () -> {
             saves.incrementAndGet();
@@ -580,6 +593,38 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
         awaitRunning("full", 3);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theVolumesOfASetAreWrittenAtTheSameTime(boolean areInUse) {
+        String namespace = "together-" + areInUse;
+        List<String> volumes = areInUse ? replicatedApplication(namespace) : unusedVolumes(namespace);
+        var begun = new AtomicInteger();
+        files.whileWriting = () -> {
+            begun.incrementAndGet();
+            until(() -> begun.get() == volumes.size(), "all are being written");
+        };
+
+        assertThat(apply(planOverwrite(namespace, SET, List.of()), live).failures())
+                .isEmpty();
+
+        assertThat(volumes).map(files.contents::get).containsOnly(FakeVolumes.BACKED_UP);
+        until(() -> names(namespace, "pods").size() == (areInUse ? 3 : 0), "no helper Pod is left");
+    }
+
+    @Test
+    void unusedVolumesAreWrittenUnderAQuotaOfOnePod() {
+        List<String> volumes = unusedVolumes("one-pod");
+        ObjectNode quota = Made.yaml(
+                "{apiVersion: v1, kind: ResourceQuota, metadata: {namespace: one-pod, name: q}, spec: {hard: {pods: 1}}}");
+        post(quota);
+        until(() -> live(quota).at("/status/used").has("pods"), "the quota counts");
+
+        assertThat(apply(planOverwrite("one-pod", SET, List.of()), live).failures())
+                .isEmpty();
+
+        assertThat(volumes).map(files.contents::get).containsOnly(FakeVolumes.BACKED_UP);
+    }
+
     @Test
     void aSetStartsAgainWithoutAPvcThatWasDeletedAfterAFailure() {
         List<String> volumes = replicatedApplication("gone");
@@ -624,10 +669,14 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
         return killed;
     }
 
+    private List<String> unusedVolumes(String namespace) {
+        post(Made.namespace(namespace));
+        return SET.stream().map(pvc -> bind(namespace, pvc)).toList();
+    }
+
     /** Starts a StatefulSet with two replicas and a Deployment, and returns the names of their volumes. */
     private List<String> replicatedApplication(String namespace) {
-        post(Made.namespace(namespace));
-        List<String> volumes = SET.stream().map(pvc -> bind(namespace, pvc)).toList();
+        List<String> volumes = unusedVolumes(namespace);
         post(statefulSet(namespace, 2, "data"));
         post(Made.yaml("""
                 {apiVersion: apps/v1, kind: Deployment, metadata: {namespace: %s, name: web},

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -55,6 +56,9 @@ public final class DataRun {
     private final Optional<VolumeAccess> access;
     private final AtomicLong expectedBytes = new AtomicLong();
     private final AtomicLong writtenBytes = new AtomicLong();
+    private final Map<ObjectKey, Saved> saves = new ConcurrentHashMap<>();
+
+    private record Saved(long bytes, long total) {}
 
     /**
      * Begins a run.
@@ -207,6 +211,16 @@ public final class DataRun {
     /** Takes back {@link #expect}. */
     void skip(PlannedData data) {
         expectedBytes.addAndGet(-data.files().orElseThrow().bytes());
+    }
+
+    /** Reports the save of a PVC's current files together with those of the others. */
+    VolumeAccess.Progress saving(ObjectKey pvc) {
+        return (bytes, total) -> {
+            saves.put(pvc, new Saved(bytes, total));
+            listener.onDataSaved(
+                    saves.values().stream().mapToLong(Saved::bytes).sum(),
+                    saves.values().stream().mapToLong(Saved::total).sum());
+        };
     }
 
     /** Writes the files of an entry, and reports the progress of all volumes together. */

@@ -54,6 +54,10 @@ final class OwnHelper {
                 .map(KubeObject::key);
     }
 
+    String node() {
+        return find().map(DataRun::node).orElse("");
+    }
+
     private Optional<KubeObject> find() {
         return key.flatMap(run.objects::find);
     }

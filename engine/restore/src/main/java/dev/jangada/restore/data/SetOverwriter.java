@@ -1,13 +1,18 @@
 package dev.jangada.restore.data;
 
+import dev.jangada.concurrent.HostWorkers;
 import dev.jangada.concurrent.Interruption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The steps that overwrite the volumes of a set of PVCs. */
 record SetOverwriter(DataRun run, VolumeTasks tasks) {
+
+    /** In a larger set, the PVCs that no Pod uses get one helper Pod at a time, so that the nodes do not run out of Pods. */
+    private static final int MAX_MOUNTED_AHEAD = 32;
 
     void skipWhatIsDone(VolumeTask task) {
         if (!task.inPlace.isPending()) {
@@ -38,9 +43,10 @@ record SetOverwriter(DataRun run, VolumeTasks tasks) {
             return;
         }
         try {
-            forEach(due, VolumeOverwriter::mountAhead);
-            var saved = new ArrayList<VolumeOverwriter>();
-            forEach(due, volume -> {
+            boolean alsoUnused = due.size() > 1 && due.size() <= MAX_MOUNTED_AHEAD;
+            forEach(due, volume -> volume.mountAhead(alsoUnused));
+            var saved = new ConcurrentLinkedQueue<VolumeOverwriter>();
+            onTheirNodes(due, volume -> {
                 if (volume.worksAhead()) {
                     volume.workAhead();
                     saved.add(volume);
@@ -59,20 +65,25 @@ record SetOverwriter(DataRun run, VolumeTasks tasks) {
 
     void write(List<VolumeTask> due) {
         due.forEach(task -> task.inPlace.expect());
-        boolean oneAtATime = !all(due, VolumeOverwriter::isMountedAhead);
-        if (oneAtATime) {
-            // A quota or a node may allow only one helper Pod, and a killed run has left one.
-            forEach(due, VolumeOverwriter::unmount);
+        if (all(due, VolumeOverwriter::isMountedAhead)) {
+            onTheirNodes(due, VolumeOverwriter::write);
+        } else {
+            writeOneAtATime(due);
         }
+        // Only now, so that a resumed restore compares all volumes again: a Pod may have run on one meanwhile.
+        forEach(due, VolumeOverwriter::recordWritten);
+    }
+
+    private void writeOneAtATime(List<VolumeTask> due) {
+        // A quota or a node may allow only one helper Pod, and a killed run has left one.
+        forEach(due, VolumeOverwriter::unmount);
         forEach(due, volume -> {
             volume.write();
-            if (oneAtATime && !volume.equals(due.getLast().inPlace)) {
+            if (!volume.equals(due.getLast().inPlace)) {
                 // The files are on the disk, so the next Pod can start while the kubelet unmounts them.
                 volume.dropHelper();
             }
         });
-        // Only now, so that a resumed restore compares all volumes again: a Pod may have run on one meanwhile.
-        forEach(due, VolumeOverwriter::recordWritten);
     }
 
     /** It also follows a failure, after which the workloads start if no volume is incomplete. */
@@ -109,6 +120,14 @@ record SetOverwriter(DataRun run, VolumeTasks tasks) {
         var results = new ArrayList<Boolean>();
         forEach(some, volume -> results.add(test.test(volume)));
         return !results.contains(false);
+    }
+
+    /** Works on several volumes at once. After a failure, no other is begun. */
+    private void onTheirNodes(List<VolumeTask> some, Consumer<VolumeOverwriter> work) {
+        try (HostWorkers workers = run.workers()) {
+            tasks.forEach(some, task -> workers.add(task.inPlace.helperNode(), () -> forEach(List.of(task), work)));
+            workers.finish();
+        }
     }
 
     private void forEach(List<VolumeTask> some, Consumer<VolumeOverwriter> work) {

@@ -167,8 +167,16 @@ final class VolumeOverwriter {
         return users;
     }
 
-    /** Tries to mount the volume beside its running Pods. Then a disk stays attached when they stop, and the write can begin at once. */
-    void mountAhead() {
+    /**
+     * Tries to mount the volume beside its running Pods. Then a disk stays attached when they stop, and the write can begin at once.
+     *
+     * @param alsoUnused whether to mount it if it has no Pods
+     */
+    void mountAhead(boolean alsoUnused) {
+        if (alsoUnused && users.pods().isEmpty()) {
+            var _ = tryToMount(placement());
+            return;
+        }
         JsonNode spec = pvc().tree().path("spec");
         boolean isExclusive = spec.path("volumeMode").asText().equals("Block")
                 || spec.path("accessModes")
@@ -177,14 +185,8 @@ final class VolumeOverwriter {
         if (isExclusive || users.node().isEmpty() || !users.pods().stream().allMatch(DataRun::isRunning)) {
             return;
         }
-        try {
-            var _ = ownHelper.start(pvc(), placement().on(users.node()));
-        } catch (DataFailure refused) {
-            // Only a quota changes its answer when the workloads have stopped.
-            if (DataFailure.isOfQuota(refused.reason())) {
-                return;
-            }
-            throw refused;
+        if (!tryToMount(placement().on(users.node()))) {
+            return;
         }
         try {
             run.connect(users.node());
@@ -195,6 +197,24 @@ final class VolumeOverwriter {
                 throw unreachable;
             }
         }
+    }
+
+    private boolean tryToMount(Placement placement) {
+        try {
+            var _ = ownHelper.start(pvc(), placement);
+            return true;
+        } catch (DataFailure refused) {
+            // Only a quota changes its answer when the workloads have stopped.
+            if (DataFailure.isOfQuota(refused.reason())) {
+                return false;
+            }
+            throw refused;
+        }
+    }
+
+    /** Empty until its helper Pod is scheduled. */
+    String helperNode() {
+        return ownHelper.node();
     }
 
     boolean isComplete() {
@@ -253,8 +273,8 @@ final class VolumeOverwriter {
             throw problem;
         }
         try {
-            if (data.savesCurrent()) {
-                files.saveAhead(wanted, run.listener::onDataSaved);
+            if (data.savesCurrent() && !users.pods().isEmpty()) {
+                files.saveAhead(wanted, run.saving(key));
             }
             return Optional.empty();
         } catch (Problem problem) {
@@ -296,7 +316,7 @@ final class VolumeOverwriter {
                         run.journal.writeDataStep(
                                 number,
                                 DataStep.SAVED,
-                                files.save(data.files().orElseThrow(), data.paths(), run.listener::onDataSaved)
+                                files.save(data.files().orElseThrow(), data.paths(), run.saving(key))
                                         .toJson());
                     }
                     requireNoNeighbours(pvc, DataRun.node(helper));
