@@ -4,7 +4,7 @@
 
   <groupId>dev.jangada</groupId>
   <artifactId>jangada</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Jangada</name>
   <description>The life raft for Kubernetes clusters that people run on their own machines.</description>

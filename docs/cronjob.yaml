@@ -113,7 +113,7 @@ spec:
             seccompProfile: {type: RuntimeDefault}
           containers:
           - name: jangada
-            image: localhost/jangada:1.2.0 # <-  its name in your registry
+            image: localhost/jangada:2.0.0 # <-  its name in your registry
             args: ["schedule", "run", "--config", "/etc/jangada/jangada.yaml"]
             env:
             - {name: JANGADA_PASSWORD_FILE, value: /etc/passphrase/passphrase}

@@ -112,7 +112,7 @@ public enum Setting implements Message {
     VOLUMES_TIMEOUT("volumes.timeout", ValueType.TIME_SPAN, "4h", "12h"),
     VOLUMES_TRANSPORT("volumes.transport", ValueType.SSH_OR_JOBS, "jobs", "ssh"),
     VOLUME_JOBS("volumes.jobs", ValueType.SECTION),
-    VOLUME_JOBS_IMAGE("volumes.jobs.image", ValueType.WORD, "registry.example.org/jangada:1.2.0"),
+    VOLUME_JOBS_IMAGE("volumes.jobs.image", ValueType.WORD, "registry.example.org/jangada:2.0.0"),
     VOLUME_JOBS_NAMESPACE("volumes.jobs.namespace", ValueType.WORD, "jangada", "kube-system"),
     VOLUME_JOBS_CREDENTIALS_FILE("volumes.jobs.credentialsFile", ValueType.SECRET_FILE, "secrets/volume-credentials"),
     VOLUME_JOBS_PARALLEL("volumes.jobs.parallel", ValueType.COUNT, "20", "10"),
