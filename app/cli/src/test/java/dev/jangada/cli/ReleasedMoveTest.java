@@ -31,6 +31,15 @@ class ReleasedMoveTest extends ReleasedSetup {
     }
 
     @Test
+    void statusTellsTheUpgradeSteps() throws IOException {
+        assertThat(status().path("findings").valueStream())
+                .filteredOn(finding -> finding.path("code").asText().equals("upgrade-steps"))
+                .singleElement()
+                .asString()
+                .contains("\"note\"", "jangada 1.2.0", "CHANGELOG.md");
+    }
+
+    @Test
     void theVolumeIsWholeBeforeAndAfterTheMove() throws IOException {
         assertThat(backups).hasSize(2);
         for (String backup : backups) {

@@ -161,6 +161,7 @@ public enum FindingType {
     VERIFIED_TOO_OLD(degraded(BACKUPS).of(Layer.VERIFICATION)),
     REHEARSAL_FAILED(note(BACKUPS)),
     KEPT_FOR_OPERATION(note(BACKUPS)),
+    UPGRADE_STEPS(note(BACKUPS)),
 
     // Scheduled runs
     RUN_NOT_WELL(degraded(BACKUPS).of(Layer.SCHEDULE)),

@@ -301,6 +301,10 @@ final class StatusEvaluator {
                 || (backups.vanished().hasRewritten() && !backups.vanished().hasVanished());
         damaged(backups);
         clocks(backups);
+        backups.listed()
+                .beforeUpgrade()
+                .ifPresent(
+                        last -> add(FindingType.UPGRADE_STEPS, last.snapshot().program(), seconds(last.time())));
         backups.restores().uses().stream()
                 .filter(use -> use.since().plus(MAX_OPERATION_TIME).isBefore(now))
                 .forEach(this::abandoned);
