@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -105,15 +106,31 @@ final class ChangedPiecesTest {
         lab.assertRestoresAs(secondChange, volume);
     }
 
+    @Test
+    void pythonImportsNothingFromTheVolume() {
+        String volume = lab.newDirectory("""
+                head -c 12M /dev/urandom >image; truncate -s 70000000 image
+                for module in hashlib typing os sitecustomize; do echo 'raise SystemExit(1)' >$module.py; done""");
+        Backup first = lab.backup(volume);
+        lab.sh(volume, changing("image", 600));
+        var host = new FakeEventfulHost(lab.host).with(lab, "split", "exit 1");
+
+        Backup second = lab.backup(host.at(volume), first.asPrevious());
+
+        assertThat(second.result().transferredBytes()).isLessThan(2L * Pieces.BYTES);
+        lab.assertRestoresAs(second, volume);
+    }
+
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aLargeFileIsRefinedWhereItChanges(boolean hasOpenssl) {
+    @ValueSource(strings = {"openssl sha256sum", "python3 sha256sum", "python3 openssl"})
+    void aLargeFileIsRefinedWhereItChanges(String missingPrograms) {
         String volume = lab.newDirectory("head -c 12M /dev/urandom >image; truncate -s 70000000 image");
         Backup first = lab.backup(volume);
         lab.sh(volume, changing("image", 600, 1100));
         Backup second = next(volume, first);
         lab.sh(volume, changing("image", 700, 1200, 1201) + "echo more >>image");
-        var host = new FakeEventfulHost(lab.host).with(lab, hasOpenssl ? "sha256sum" : "openssl", "exit 1");
+        var host = new FakeEventfulHost(lab.host);
+        Stream.of(missingPrograms.split(" ")).forEach(program -> host.with(lab, program, "exit 1"));
 
         Backup third = lab.backup(host.at(volume), second.asPrevious());
 

@@ -1,5 +1,6 @@
 package dev.jangada.filetree.remote;
 
+import dev.jangada.files.Shell;
 import dev.jangada.filetree.Transfer;
 import dev.jangada.filetree.TreeMessage;
 import dev.jangada.hosts.Command;
@@ -23,7 +24,8 @@ import java.util.stream.Stream;
 /** Runs {@code tree.sh} for one directory or device, and translates its failures. */
 public final class RemoteScript {
 
-    static final String SCRIPT_TEXT = HostScript.text(RemoteScript.class, "tree.sh");
+    static final String SCRIPT_TEXT = "pieces=" + Shell.word(HostScript.text(RemoteScript.class, "pieces.py")) + "\n"
+            + HostScript.text(RemoteScript.class, "tree.sh");
 
     /** The error of the script's {@code cd}. */
     private static final Pattern CANNOT_ENTER = Pattern.compile("^/(tmp|volume): .*cd: ", Pattern.MULTILINE);

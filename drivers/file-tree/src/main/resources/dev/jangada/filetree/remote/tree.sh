@@ -1,7 +1,7 @@
-# shellcheck shell=sh disable=SC2016 # Quoted programs are expanded by the shell or awk that runs them.
+# shellcheck shell=sh disable=SC2016,SC2154 # Quoted programs are expanded by the shell or awk that runs them.
 # Lists, reads and writes one directory or block device. Runs as root in a mount namespace of its own: see docs/design/file-tree.md.
 # Arguments: ACTION PATH IDENTITY UID:GID[,GROUP...] ARGUMENT...
-# The exit codes from 90 are those of RemoteScript.
+# The variable pieces has the text of pieces.py. The exit codes from 90 are those of RemoteScript.
 set -u
 action=$1 path=$2 identity=$3 user=$4
 shift 4
@@ -115,12 +115,21 @@ while read -r name offset runs; do
   wait
   cat /sys/second
 done'
-prepare_hashes() {
+# Python is several times as fast. With -I, it imports nothing from the volume. The arguments run a program where it is needed.
+has_python() {
+  "$@" python3 -I -S -c 'import concurrent.futures, typing, _hashlib; typing.Deque' </dev/null >/dev/null 2>&1
+}
+hash_pieces() {
+  if has_python "$@"; then
+    "$@" python3 -I -S -c "$pieces"
+    return
+  fi
   mount -n -t tmpfs -o size=80m,mode=1777,nodev,noexec jangada "${root%/}/sys" || exit 94
   umask 077
   # Many builds of sha256sum ignore the SHA instructions of the processor, and take five times as long.
   hasher='openssl dgst -sha256 -r'
   $hasher </dev/null >/dev/null 2>&1 || hasher=sha256sum
+  "$@" sh -c "$hashes" "$hasher" 2>/dev/null
 }
 # Changes files in place, or the device in the argument. The lines: "file NAME SIZE" begins a file, "data OFFSET LENGTH" is followed by
 # its bytes, "zeros OFFSET LENGTH", "set OWNER MODE TIME", and "end". What the storage refuses to set is found by the next listing.
@@ -140,6 +149,9 @@ exit 1'
 ranges='while read -r offset length; do
   dd if="$1" bs=1M skip="$offset" count="$length" iflag=skip_bytes,count_bytes,fullblock,nonblock status=none || exit
 done'
+read_ranges() {
+  if has_python "$@"; then "$@" python3 -I -S -c "$pieces" "$name"; else "$@" sh -c "$ranges" sh "$name"; fi
+}
 
 # Lists the directories in the arguments. The types E, N and X are an excluded path, an unreadable directory, and a lost+found with
 # content. The empty output keeps find from reordering the tests.
@@ -290,13 +302,12 @@ case $action in
   hashes)
     attach_for_reading
     confine
-    prepare_hashes
-    inside sh -c "$hashes" "$hasher" 2>/dev/null
+    hash_pieces inside
     ;;
   ranges)
     attach_for_names
     decode_name "$1"
-    inside sh -c "$ranges" sh "$name"
+    read_ranges inside
     ;;
   sums)
     attach ,ro
@@ -369,13 +380,13 @@ case $action in
   device-hashes)
     hold_device
     be_nice
-    prepare_hashes
-    sh -c "$hashes" "$hasher" 2>/dev/null
+    hash_pieces
     ;;
   device-ranges)
     hold_device
     be_nice
-    sh -c "$ranges" sh "$path"
+    name=$path
+    read_ranges
     ;;
   device-patch)
     hold_device
