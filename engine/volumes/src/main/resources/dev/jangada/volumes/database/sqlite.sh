@@ -12,7 +12,7 @@ ask_sqlite() {
       foreach (array_filter(file("php://stdin"), "trim") as $line) foreach ($database->query($line) as $row) echo $row[0], "\n";
     } catch (Throwable $error) { echo $error->getMessage(), "\n"; exit(1); }' -- "$1"
   else
-    python3 -c '
+    python3 -I -c '
 import sqlite3, sys
 try:
     database = sqlite3.connect(sys.argv[1], timeout=30)
