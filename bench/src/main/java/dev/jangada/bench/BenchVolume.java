@@ -1,11 +1,13 @@
 package dev.jangada.bench;
 
+import dev.jangada.lab.CommandResult;
 import dev.jangada.lab.SystemdHost;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /** The files of a volume on a lab host, which neither deduplicate nor, unless stated, compress. */
@@ -27,6 +29,19 @@ final class BenchVolume {
         this.path = path;
         var _ = node.shell("mkdir -p " + path);
         this.directory = node.whileRunning(path);
+    }
+
+    /** Real nodes have Python, but those of the lab do not. They have the same Debian as this machine. */
+    static void installPython(SystemdHost node) {
+        var _ = CommandResult.of(
+                        List.of(
+                                "sh",
+                                "-ec",
+                                "cp /usr/bin/python3 \"$0/bin\"; cp -a /usr/lib/python3.* \"$0/lib\"",
+                                node.whileRunning("/usr").toString()),
+                        new byte[0])
+                .orFail();
+        var _ = node.shell("python3 -I -c 'import _hashlib'");
     }
 
     String path() {

@@ -70,6 +70,7 @@ record MoveBench(Path jangada, Path folder, VolumeLab source, VolumeLab target) 
                 UUID.randomUUID().toString());
         Map.of("old", source, "new", target).forEach((name, lab) -> {
             lab.installPostgres();
+            lab.cluster().hosts().forEach(BenchVolume::installPython);
             jangada("setup --cluster %s --no-schedule --kubeconfig %s -r %s --password-file %s"
                     .formatted(name, lab.cluster().kubeconfig(), folder.resolve(name), passphrase));
         });

@@ -1,5 +1,6 @@
 package dev.jangada.bench;
 
+import dev.jangada.lab.LabException;
 import dev.jangada.lab.Parts;
 import dev.jangada.lab.S3Gateway;
 import dev.jangada.lab.SshServer;
@@ -54,6 +55,8 @@ final class VolumeDataBench {
                 S3Gateway s3 = S3Gateway.startIn(lab.cluster().network());
                 SshServer sshd = SshServer.start(
                         "Subsystem sftp internal-sftp",
+                        // rustic opens dozens of connections at once.
+                        "MaxStartups 200",
                         "ListenAddress " + lab.cluster().network().machine())) {
             // Without this, lab hosts do not enforce the memory limit of a Job.
             lab.cluster().all(host -> host.shell("systemctl daemon-reexec"));
@@ -67,6 +70,7 @@ final class VolumeDataBench {
 
     private void measure(int megabytes, int files) throws IOException {
         installPeers();
+        BenchVolume.installPython(node);
         Volumes.createOnNode(cluster.api(), CLAIM, node.name(), volume.path());
         Volumes.awaitBound(cluster.api(), 1);
         System.out.printf(
@@ -235,7 +239,13 @@ final class VolumeDataBench {
     private double time(Runnable command) {
         volume.flush();
         long start = System.nanoTime();
-        command.run();
+        try {
+            command.run();
+        } catch (LabException failure) {
+            // The other rows of a long run are still worth having.
+            System.err.println(failure.getMessage());
+            return Double.NaN;
+        }
         return (System.nanoTime() - start) / 1e9;
     }
 
