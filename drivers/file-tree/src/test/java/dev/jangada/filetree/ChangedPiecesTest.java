@@ -151,10 +151,10 @@ final class ChangedPiecesTest {
     @Test
     void theChangedPiecesOfALongFileAreReadWhileTheRestIsHashed() {
         String volume =
-                lab.newDirectory("echo 15 >PG_VERSION; head -c 20M /dev/urandom >table; truncate -s 250M table");
+                lab.newDirectory("echo 15 >PG_VERSION; head -c 20M /dev/urandom >table; truncate -s 520M table");
         Backup first = lab.backup(volume);
-        // The pages at both sides of the first 96 MiB, and the last one.
-        lab.sh(volume, changing("table", 0, 12_287, 12_288, 31_999));
+        // The pages at both sides of the first 256 MiB, and the last one.
+        lab.sh(volume, changing("table", 0, 32_767, 32_768, 66_559));
         var host = new FakeEventfulHost(lab.host);
 
         Backup second = lab.backup(host.at(volume), first.asPrevious());

@@ -39,8 +39,8 @@ final class ContentWriter {
 
     private static final byte[] SQLITE_HEADER = (DatabaseKind.SQLITE_HEADER + "\0").getBytes(StandardCharsets.US_ASCII);
 
-    /** The host hashes on while the unknown pieces of this much are read. */
-    private static final int HASHED_BYTES_PER_READ = 96 << 20;
+    /** The host hashes on while the unknown pieces of this much are read. Each read starts a command, and should find them still cached. */
+    private static final int HASHED_BYTES_PER_READ = 256 << 20;
 
     /** The saved blobs that begin like an SQLite database. */
     private final Set<Id> sqliteHeaders = new HashSet<>();
