@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The index of a whole repository: which blob is in which pack. Contains only what is stored. A blob can be in several
- * packs. Thread-safe. Takes 60 to 64 bytes a blob; what exceeds an eighth of the heap is in {@link IndexPages}' files.
+ * packs. Thread-safe. Takes about 60 bytes a blob; what exceeds a 32nd of the heap is in {@link IndexPages}' files.
  */
 public final class MasterIndex {
 
@@ -45,6 +45,8 @@ public final class MasterIndex {
 
     private static final int ENTRY_BYTES = Id.BYTES + FIELDS * Integer.BYTES;
 
+    private static final int ENTRIES_PER_HEAD = 2;
+
     /** Beyond this, the chains get longer instead, so that the heap stays bounded. */
     private static final int MAX_HEADS = 1 << 23;
 
@@ -64,7 +66,7 @@ public final class MasterIndex {
 
     /** Creates an empty index. */
     public MasterIndex() {
-        this(Runtime.getRuntime().maxMemory() / 8);
+        this(Runtime.getRuntime().maxMemory() / 32);
     }
 
     MasterIndex(long heapBytes) {
@@ -144,7 +146,7 @@ public final class MasterIndex {
         if (count == pages.size() * PAGE) {
             pages.add(memory.next());
         }
-        if (count == heads.length && count < MAX_HEADS) {
+        if (count == ENTRIES_PER_HEAD * heads.length && heads.length < MAX_HEADS) {
             rehash();
         }
         Id id = packed.blob().id();

@@ -8,8 +8,8 @@ import java.time.Duration;
  * become old, and the serial collector would not look at them again until the heap has reached its limit.
  */
 final class HeapKeeper {
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
-    private static final long MIN_GARBAGE_BYTES = 48 << 20;
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
+    private static final long MIN_GARBAGE_BYTES = 40 << 20;
 
     private HeapKeeper() {}
 
@@ -18,7 +18,7 @@ final class HeapKeeper {
         Thread.ofPlatform().name("heap").daemon().start(() -> {
             for (long live = 0; ; Backoff.sleep(CHECK_INTERVAL)) {
                 // A large index makes collections expensive, so they become rarer as it grows.
-                if (usedBytes() - live > Math.max(MIN_GARBAGE_BYTES, live / 2)) {
+                if (usedBytes() - live > Math.max(MIN_GARBAGE_BYTES, live / 4)) {
                     System.gc();
                     live = usedBytes();
                 }

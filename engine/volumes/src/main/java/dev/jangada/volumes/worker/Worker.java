@@ -59,7 +59,12 @@ public final class Worker {
         HeapKeeper.start();
         // A channel, because only its reads can be interrupted.
         InputStream input = Channels.newInputStream(new FileInputStream(FileDescriptor.in).getChannel());
-        serve(input, new FileOutputStream(FileDescriptor.out), Path.of(arguments[1]), Path.of(arguments[2]));
+        serve(
+                input,
+                new FileOutputStream(FileDescriptor.out),
+                Path.of(arguments[1]),
+                Path.of(arguments[2]),
+                Path.of(System.getProperty("java.io.tmpdir"), "cache"));
     }
 
     private static void stop(Thread main) {
@@ -71,12 +76,17 @@ public final class Worker {
         }
     }
 
-    /** Answers requests until they end. */
-    static void serve(InputStream requests, OutputStream replies, Path nodeRoot, Path secrets) throws IOException {
+    /**
+     * Answers requests until they end.
+     *
+     * @param cache keeps the packs of directories, which would otherwise take a request each, in every pass
+     */
+    static void serve(InputStream requests, OutputStream replies, Path nodeRoot, Path secrets, Path cache)
+            throws IOException {
         var worker = new Worker(requests, replies);
         if (worker.next().orElse(null) instanceof Request.Open open) {
             try {
-                worker.serve(open, new NodeRoot(open.node(), nodeRoot), secrets);
+                worker.serve(open, new NodeRoot(open.node(), nodeRoot), secrets, cache);
             } catch (Problem problem) {
                 worker.reply(failed(problem));
             } catch (OutOfMemoryError e) {
@@ -85,7 +95,7 @@ public final class Worker {
         }
     }
 
-    private void serve(Request.Open open, NodeRoot node, Path secrets) throws IOException {
+    private void serve(Request.Open open, NodeRoot node, Path secrets, Path cache) throws IOException {
         if (open.version() != WorkerProtocol.VERSION) {
             throw new Problem(ExitCode.FAILED, WorkerMessage.WORKER_VERSION_DIFFERS);
         }
@@ -94,7 +104,11 @@ public final class Worker {
                         open.holder(), "root", ProcessHandle.current().pid(), 0, 0)
                 .disposable();
         try (Repository repository = open.storage()
-                        .open(secrets, RepositoryOptions.defaults().withIdentity(holder));
+                        .open(
+                                secrets,
+                                RepositoryOptions.defaults()
+                                        .withIdentity(holder)
+                                        .withCache(cache));
                 RepositoryLock lock = repository.locks().lockShared()) {
             // Loads the index now, before the hooks of a volume pause its application.
             var _ = repository.blobs();

@@ -96,7 +96,8 @@ final class WorkerTest {
                 new ByteArrayInputStream(input.toByteArray()),
                 output,
                 Path.of("/"),
-                Files.createTempDirectory(folder, "secrets"));
+                Files.createTempDirectory(folder, "secrets"),
+                Files.createTempDirectory(folder, "cache"));
         var lines = new ByteArrayInputStream(output.toByteArray());
         var replies = new ArrayList<Reply>();
         while (lines.available() > 0) {
