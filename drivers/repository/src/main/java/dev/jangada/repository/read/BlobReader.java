@@ -47,7 +47,10 @@ public final class BlobReader {
     private static final int MAX_DECOMPRESSED_BYTES = 8 << 20;
 
     /** Blobs with no more than this between them are fetched in one request. */
-    private static final int MAX_GAP_BYTES = 64 << 10;
+    private static final int MAX_GAP_BYTES = 256 << 10;
+
+    /** By so much, the gaps of one request can exceed its blobs. */
+    private static final int SPARE_GAP_BYTES = 64 << 10;
 
     private final Backend backend;
     private final EncryptionKey key;
@@ -124,7 +127,7 @@ public final class BlobReader {
                     isSamePack ? place.packed().offset() - end(groups.getLast().getLast()) : Long.MAX_VALUE;
             if (gap > Math.min(MAX_GAP_BYTES, allowedGap)) {
                 groups.add(new ArrayList<>());
-                allowedGap = MAX_GAP_BYTES;
+                allowedGap = SPARE_GAP_BYTES;
             } else {
                 allowedGap -= gap;
             }

@@ -114,6 +114,25 @@ final class BlobSequenceTest {
     }
 
     @Test
+    void theReplacedPiecesOfADatabaseDoNotSplitRequests() {
+        List<byte[]> pieces = noise(60, 64 << 10);
+        try (Repository repository = Play.init(place)) {
+            var _ = store(repository, pieces);
+        }
+        List<byte[]> kept = IntStream.range(0, pieces.size())
+                .filter(i -> i % 10 != 5)
+                .mapToObj(pieces::get)
+                .toList();
+
+        try (Repository repository = open(bytes -> bytes);
+                BlobSequence blobs = sequence(repository, kept)) {
+            kept.forEach(piece -> assertThat(blobs.next(Id.of(piece))).isEqualTo(piece));
+        }
+
+        assertThat(requests).hasValueLessThanOrEqualTo(2);
+    }
+
+    @Test
     void scatteredFilesDoNotBringAWholePackIntoMemory() {
         List<byte[]> all = noise(1500, 4000);
         try (Repository repository = Play.init(place)) {

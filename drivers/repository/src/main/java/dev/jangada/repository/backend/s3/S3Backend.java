@@ -16,6 +16,7 @@ import dev.jangada.repository.backend.Versions;
 import dev.jangada.repository.messages.RepositoryMessage;
 import dev.jangada.tls.ServerTrustManager;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -256,7 +258,7 @@ public final class S3Backend implements Backend {
                 in.abort();
                 return start;
             }
-            byte[] bytes = in.readNBytes(Math.toIntExact(announced));
+            byte[] bytes = limit < 0 ? in.readNBytes(Math.toIntExact(announced)) : readRange(in, announced.intValue());
             if (bytes.length < announced) {
                 throw new TransientException(
                                 "the answer broke off", new IOException(bytes.length + " of " + announced + " bytes"))
@@ -443,6 +445,13 @@ public final class S3Backend implements Backend {
 
     private String key(Handle handle) {
         return location.key(handle.path());
+    }
+
+    /** Without the copies of {@code readNBytes(int)}, which does not trust the length. */
+    private static byte[] readRange(InputStream in, int length) throws IOException {
+        byte[] bytes = new byte[length];
+        int count = in.readNBytes(bytes, 0, length);
+        return count == length ? bytes : Arrays.copyOf(bytes, count);
     }
 
     private static String md5(Payload payload) {
