@@ -262,6 +262,26 @@ final class JobsOnHostTest {
         assertNothingIsLeft("both");
     }
 
+    @Test
+    void aFileIsPutBackAndALargeOneIsPatched(@TempDir Path folder) throws IOException {
+        JobsWorkstation user = withFiles("patched", "local-path", 12, folder);
+        lab.exec("patched", "files", "mkdir /data/directory; echo text >/data/directory/file");
+        String files = lab.exec("patched", "files", CHECKSUMS);
+        user.backup();
+
+        lab.exec("patched", "files", "rm -r /data/note /data/directory");
+        user.succeeds("volumes", "restore", "data", "-n", "patched", "--from=backup:latest", "--missing", "--yes");
+        assertThat(lab.exec("patched", "files", CHECKSUMS)).isEqualTo(files);
+
+        // Unlike its number, the birth of an inode is never that of a file which it replaces.
+        Supplier<String> birth = () -> worker.shell("stat -c %w " + VolumeLab.LOCAL_PATH + "/*_patched_data/large");
+        String before = birth.get();
+        lab.exec("patched", "files", "dd if=/dev/urandom of=/data/large bs=8k count=1 conv=notrunc");
+        overwriteAndRestore(user, files);
+        assertThat(birth.get()).isEqualTo(before).doesNotStartWith("-");
+        lab.deleteNamespace("patched");
+    }
+
     /** The kubelet mounts it for a helper Pod when the Job is already running, as it does with a CSI volume. */
     @Test
     void anUnusedVolumeOnADiskOfItsOwnIsBackedUpAndRestored(@TempDir Path folder) throws IOException {
