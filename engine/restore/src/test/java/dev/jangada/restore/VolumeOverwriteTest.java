@@ -15,6 +15,7 @@ import dev.jangada.problem.Nature;
 import dev.jangada.problem.Problem;
 import dev.jangada.restore.consequence.ConsequenceType;
 import dev.jangada.restore.data.DataMarks;
+import dev.jangada.restore.data.LeftHelpers;
 import dev.jangada.restore.data.OutdatedWrites;
 import dev.jangada.restore.plan.OverwritePlanner;
 import java.time.Duration;
@@ -545,6 +546,24 @@ final class VolumeOverwriteTest extends VolumeDataTarget {
         assertThat(apply(plan, live).failures()).isEmpty();
         assertThat(files.contents).containsEntry(volume, FakeVolumes.BACKED_UP);
         awaitRunning("halt", 1);
+    }
+
+    @Test
+    void onlyTheHelperPodsOfAKilledRestoreAreDeletedWithIt() {
+        unusedVolumes("left");
+        Plan plan = planOverwrite("left", SET, List.of());
+        files.whileWriting = () -> {
+            throw new IllegalStateException("killed");
+        };
+        assertThatThrownBy(() -> apply(plan, live)).hasMessage("killed");
+
+        LeftHelpers.delete(live, "20270101-000000-001", Set.of("left"));
+        assertThat(list("left", "pods"))
+                .hasSize(3)
+                .noneMatch(pod -> pod.path("metadata").has("deletionTimestamp"));
+        LeftHelpers.delete(live, Restoring.folder(plan).id(), Set.of("left"));
+
+        until(() -> names("left", "pods").isEmpty(), "the helper Pods are gone");
     }
 
     @Test

@@ -10,10 +10,12 @@ import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.restore.Outcome;
+import dev.jangada.restore.Plan;
 import dev.jangada.restore.RestoreFlag;
 import dev.jangada.restore.RestoreFolder;
 import dev.jangada.restore.RestoreSummary;
 import dev.jangada.restore.Restores;
+import dev.jangada.restore.data.LeftHelpers;
 import dev.jangada.restore.shared.SharedJournal;
 import dev.jangada.restore.shared.SharedJournals;
 import dev.jangada.restore.shared.SharedMessage;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -104,13 +107,7 @@ public record SharedRestores(Cluster cluster) {
         var namespaces = new LinkedHashSet<String>();
         undone.forEach(each -> SharedState.of(each)
                 .ifPresent(state -> namespaces.add(state.lease().namespace())));
-        if (restore.plan().header().options().has(RestoreFlag.VOLUME_DATA)) {
-            restore.plan().entries((entry, _) -> {
-                if (entry.writesData() && !entry.namespace().isEmpty()) {
-                    namespaces.add(entry.namespace());
-                }
-            });
-        }
+        namespaces.addAll(namespacesWithData(restore.plan()));
         if (namespaces.isEmpty()) {
             return work.apply(() -> {});
         }
@@ -124,6 +121,18 @@ public record SharedRestores(Cluster cluster) {
         } finally {
             endIfComplete(journals, folder, undone);
         }
+    }
+
+    private static Set<String> namespacesWithData(Plan plan) {
+        var namespaces = new LinkedHashSet<String>();
+        if (plan.header().options().has(RestoreFlag.VOLUME_DATA)) {
+            plan.entries((entry, _) -> {
+                if (entry.writesData() && !entry.namespace().isEmpty()) {
+                    namespaces.add(entry.namespace());
+                }
+            });
+        }
+        return namespaces;
     }
 
     private void endIfComplete(SharedJournals journals, RestoreFolder folder, List<JournalFolder> undone) {
@@ -141,13 +150,14 @@ public record SharedRestores(Cluster cluster) {
         }
     }
 
-    /** Deletes the copy of a restore that the user gives up. Its cluster may be gone. */
+    /** Deletes the copy and the helper Pods of a restore that the user gives up. Its cluster may be gone. */
     void withdraw(RestoreFolder folder) {
         SharedState.of(folder.state())
                 .filter(_ -> !folder.state().isRunning())
                 .ifPresent(state -> warnIfLeft(folder, () -> {
                     try (LiveSource live = cluster.sources().openLive(new SourceName.Live(state.context()))) {
                         cluster.sharedRestores(live, cluster::repositoryKey).withdraw(folder.state());
+                        LeftHelpers.delete(live, folder.id(), namespacesWithData(Plan.open(folder.plan())));
                     }
                 }));
     }
