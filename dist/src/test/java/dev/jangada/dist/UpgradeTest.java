@@ -189,8 +189,49 @@ final class UpgradeTest {
         assertThat(billing.ordersOnceRunning()).isGreaterThanOrEqualTo(ordersBefore);
     }
 
-    /** Ends with the first day of this release. */
+    @Test
+    void aHostWithImagesAndAnUnfinishedMoveIsUpgradedFromVersion12() throws IOException {
+        node1.installPackage(Parts.path("jangada-3e667d2b2"));
+        node1.must("mkdir -p /srv/copy");
+        backups.configure(lab.cluster(), """
+                volumes: {images: true, includeImages: ["lab.test/shell*"]}
+                retention: {keepLast: 20}
+                copies: [{name: second, url: /srv/copy}]
+                """);
+        backups.jangada("repository init -r second");
+        lab.apply("moving", SetupTest.SHOP);
+        var _ = lab.awaitReady("moving", "web-0");
+        var _ = lab.exec("moving", "web-0", "head -c 400k /dev/urandom >/data/copied");
+
+        upgradeAfterTwoDays(() -> backups.jangada("move -n moving --map storage-class:local-path=local-volume --yes"));
+
+        assertThat(backups.jangada("status --timeout 120s"))
+                .containsPattern("second copy +on")
+                .containsIgnoringWhitespaces("were made by jangada 1.2.0");
+        String files = lab.exec("moving", "web-0", "echo later >/data/new; " + FILES);
+        backups.jangada("move -n moving --switch --yes");
+        assertThat(lab.kubectl("get", "pvc", "-n", "moving", "-o", "jsonpath={..storageClassName}"))
+                .isEqualTo("local-volume");
+        assertThat(lab.exec("moving", "web-0", FILES)).isEqualTo(files);
+        liveOneDay();
+        assertThat(node1.must("touch /var/log/notifications; cat /var/log/notifications"))
+                .isEmpty();
+
+        backups.jangada("repository check --read-data");
+        backups.jangada("repository check --read-data -r second");
+        State first = states.getFirst();
+        backups.jangada("images export /root/images.tar -r second --from " + first.source());
+        assertThat(node1.must("tar -xOf /root/images.tar ./index.json")).contains(VolumeLab.SHELL_IMAGE);
+        states.forEach(this::assertRestores);
+        assertRestores(new State(first.source() + " -r second", first.order(), first.files()));
+    }
+
     private void upgradeAfterTwoDays() throws IOException {
+        upgradeAfterTwoDays(() -> {});
+    }
+
+    /** Ends with the first day of this release. */
+    private void upgradeAfterTwoDays(Runnable lastWork) throws IOException {
         lab.apply("shop", SetupTest.SHOP);
         var _ = lab.awaitReady("shop", "web-0");
         backups.jangada("schedule install --continuous");
@@ -199,6 +240,7 @@ final class UpgradeTest {
                 () -> backups.tryJangada("backup show").exit() == 0);
         liveOneDay();
         liveOneDay();
+        lastWork.run();
         String recorder = recorderProcess();
 
         node1.installPackage();
