@@ -25,9 +25,12 @@ class BothLanguagesTest {
 
     @Test
     void everyPageWithCommandsIsOnAWay() throws IOException {
-        List<String> onWays = Stream.concat(
+        List<String> onWays = Stream.of(
                         DocumentationTest.allWays().flatMap(way -> way.pages().stream()),
+                        KubeadmPagesTest.PAGES.stream(),
+                        Stream.of(KubeadmPagesTest.MOVE_PAGE),
                         Stream.of(HostPage.values()).map(host -> host.page))
+                .flatMap(pages -> pages)
                 .toList();
         for (String page : pages().toList()) {
             assertThat(onWays.contains(page))

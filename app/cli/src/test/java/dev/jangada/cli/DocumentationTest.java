@@ -14,13 +14,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,9 +39,6 @@ class DocumentationTest {
 
     private static final Path DOCS = Path.of(System.getProperty("jangada.root"), "docs");
     private static final int OBJECTS = 300;
-
-    /** A variable that a reader sets for the commands after it. */
-    private static final Pattern ASSIGNMENT = Pattern.compile("([A-Z]+)=(\\$\\(.*\\))");
 
     @TempDir
     static Path folder;
@@ -93,14 +86,7 @@ class DocumentationTest {
     @ParameterizedTest
     @MethodSource("ways")
     void everyCommandWorks(Way way) throws IOException {
-        var steps = new ArrayList<Step>();
-        for (String page : way.pages) {
-            steps.addAll(PageCommands.of(way.language, page).commands());
-        }
-        // What the pages after it still use is removed last.
-        for (String page : way.pages.reversed()) {
-            steps.addAll(PageCommands.of(way.language, page).cleanup());
-        }
+        List<Step> steps = PageCommands.of(way.language, way.pages);
         assertThat(steps).hasSizeGreaterThan(10);
         shell.set("JANGADA_LANG", way.language);
         // The tutorial needs only a kubeconfig.
@@ -118,45 +104,19 @@ class DocumentationTest {
                             .replaceAll("certFile: .*", "certFile: " + etcd.certificate())
                             .replaceAll("keyFile: .*", "keyFile: " + etcd.key()));
         }
-        // All steps run even after a failure, so that the clean-up leaves the cluster usable for the next way.
-        var failures = new ArrayList<String>();
+
         try (FakeProvisioner _ =
                 way.pages.contains("restore-options") ? FakeProvisioner.start(cluster, "disk.example.com") : null) {
-            for (Step step : steps) {
-                run(step).ifPresent(failures::add);
-            }
+            new PageReader(shell, this::asTheReaderSeesIt).follow(steps);
         }
-        assertThat(failures).withFailMessage(() -> String.join("\n", failures)).isEmpty();
         try (Stream<Path> left = Files.list(work)) {
             assertThat(left).as("what the pages do not clean up").isEmpty();
         }
     }
 
-    /** Runs a command, and describes what is wrong with its exit code or output. */
-    private Optional<String> run(Step step) throws IOException {
-        Matcher assignment = ASSIGNMENT.matcher(step.command());
-        if (assignment.matches()) {
-            String value = shell.run("exec 2>/dev/null; printf %s " + assignment.group(2))
-                    .output();
-            shell.set(assignment.group(1), value);
-            return value.isEmpty() ? Optional.of("$ " + step.command() + "\n--- no value") : Optional.empty();
-        }
-        Shell.Ended ended =
-                step.isOnScreen() ? shell.onScreen(step.command(), step.answer()) : shell.run(step.command());
-        if (ended.exit() != step.exit()) {
-            return Optional.of("$ %s\n--- exit code %d instead of %d\n%s"
-                    .formatted(step.command(), ended.exit(), step.exit(), ended.output()));
-        }
-        return step.shown().isEmpty()
-                ? Optional.empty()
-                : step.shown().get().compare(asTheReaderSeesIt(ended.output()));
-    }
-
     /** Replaces the directories and addresses of this run by those of the manual's examples. */
-    private String asTheReaderSeesIt(String output) throws IOException {
-        Path home = folder.toRealPath();
-        return output.replace(home.resolve("work").toString(), Screen.HOME)
-                .replace(home.toString(), Screen.HOME)
+    private String asTheReaderSeesIt(String output) {
+        return Screen.withHome(output, work)
                 .replace(etcd.endpoint().replace("https://", ""), "10.0.0.11:2379")
                 .replaceAll("127\\.0\\.0\\.1:\\d+", "10.0.0.11:6443");
     }

@@ -114,8 +114,8 @@ final class MoveTest {
 
     @Test
     void theCommandsOfTheManualLoseNoWrite() throws Exception {
-        List<String> page = Files.readAllLines(PageCommands.path("en", "move-cluster")).stream()
-                .map(String::strip)
+        List<String> page = ShownCommand.withoutOutput(PageCommands.path("en", "move-cluster")).stream()
+                .map(line -> line.replaceFirst("^ *(\\$ )?", ""))
                 .filter(line -> line.startsWith("jangada move "))
                 .map(line -> line + " --yes")
                 .toList();

@@ -8,12 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * The commands that {@link DocumentationTest} runs for a page of the manual: those that the page shows, and the set-up and clean-up in
+ * The commands that a {@link PageReader} runs for a page of the manual: those that the page shows, and the set-up and clean-up in
  * {@code app/cli/src/test/pages/PAGE.txt}, which readers must not copy. The README of that directory describes the format.
  *
  * @param commands the set-up and the commands of the page, in order
@@ -42,6 +43,18 @@ record PageCommands(List<Step> commands, List<Step> cleanup) {
 
     static Path path(String language, String page) {
         return ROOT.resolve("docs/" + language + "/" + page + ".md");
+    }
+
+    /** The steps of pages that a reader follows one after the other. What later pages still use is removed last. */
+    static List<Step> of(String language, List<String> pages) throws IOException {
+        var steps = new ArrayList<Step>();
+        for (String page : pages) {
+            steps.addAll(of(language, page).commands());
+        }
+        for (String page : pages.reversed()) {
+            steps.addAll(of(language, page).cleanup());
+        }
+        return steps;
     }
 
     /** Reads a page and its hidden commands. */
@@ -82,12 +95,16 @@ record PageCommands(List<Step> commands, List<Step> cleanup) {
             List<Step> steps = heading.equals("[cleanup]") ? all.cleanup : all.commands;
             int exit = 0;
             String appended = "";
+            var replaced = new HashMap<String, String>();
             String answer = "";
             for (String line : section.lines().toList()) {
                 if (line.startsWith("# exit ")) {
                     exit = Integer.parseInt(line.substring("# exit ".length()));
                 } else if (line.startsWith("+ ")) {
                     appended = line.substring(1);
+                } else if (line.startsWith("= ")) {
+                    String[] words = line.split(" ", 3);
+                    replaced.put(words[1], words[2]);
                 } else if (line.startsWith("< ")) {
                     answer = line.equals("< y") ? yes : line.substring(2);
                 } else if (line.startsWith("$ ")) {
@@ -98,6 +115,9 @@ record PageCommands(List<Step> commands, List<Step> cleanup) {
             if (anchored) {
                 Step next = remaining.removeFirst();
                 String command = next.command.replaceFirst(" +# .*", "") + appended;
+                for (var words : replaced.entrySet()) {
+                    command = command.replace(words.getKey(), words.getValue());
+                }
                 steps.add(new Step(command, exit, answer, next.shown));
             }
         }

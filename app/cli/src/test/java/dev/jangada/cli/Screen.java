@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -17,6 +19,17 @@ final class Screen {
     static final String HOME = "/home/ana";
 
     private Screen() {}
+
+    /** Replaces the working directory of a test, and the directory around it, by the reader's home. */
+    static String withHome(String output, Path work) {
+        try {
+            Path real = work.toRealPath();
+            return output.replace(real.toString(), HOME)
+                    .replace(real.resolveSibling("").toString(), HOME);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /**
      * Runs {@code jangada} in this process.

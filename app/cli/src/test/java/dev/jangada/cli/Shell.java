@@ -68,7 +68,7 @@ public final class Shell implements AutoCloseable {
         Files.writeString(jangada, """
             #!/bin/bash
             for word; do
-              case $word in serve | dump:-) exec '%s' "$@" ;; esac
+              case $word in serve | exec | dump:-) exec '%s' "$@" ;; esac
             done
             [ "$PWD" = '%s' ] || exec '%s' "$@"
             request=$(mktemp -d '%s/request.XXXXXX')

@@ -82,7 +82,9 @@ record ShownCommand(Path page, int number, int line, String command, OutputExcer
     private void transcribe(Path directory, String actual) throws IOException {
         Path file = Files.createDirectories(directory.resolve(page.getName(page.getNameCount() - 2)))
                 .resolve(page.getFileName().toString().replace(".md", ".txt"));
-        Files.writeString(file, (number == 0 ? "" : Files.readString(file)) + "$ " + command + "\n" + actual);
+        Files.writeString(
+                file,
+                (number == 0 || Files.notExists(file) ? "" : Files.readString(file)) + "$ " + command + "\n" + actual);
     }
 
     private void write(OutputExcerpt excerpt) throws IOException {

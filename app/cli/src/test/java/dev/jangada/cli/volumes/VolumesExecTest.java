@@ -154,7 +154,10 @@ final class VolumesExecTest {
         production.query("DROP TABLE customers");
         long orders = production.orders();
         String manual = Files.readString(Parts.root().resolve("docs/en/databases.md"))
-                .replaceFirst("(?s).*?## Restoring one table.*?```\n(.*?)```.*", "$1");
+                .lines()
+                .filter(line -> line.startsWith("$ ") && line.endsWith("customers.sql"))
+                .map(line -> line.substring(2))
+                .collect(Collectors.joining("\n"));
         assertThat(manual.lines()).hasSize(2);
 
         CommandResult result = shell(manual.replace("@-2h", "@" + before), "");
