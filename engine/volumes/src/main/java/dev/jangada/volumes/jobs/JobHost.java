@@ -94,22 +94,21 @@ final class JobHost implements ConnectedHost, Mover {
     @Override
     public CaptureTask.Result capture(CaptureTask task, SnapshotWriter writer, Transfer transfer) {
         requireVisible(task.location());
-        return attempt(
-                () -> jobs.streaming(() -> Mover.through(this).capture(task, writer, transfer)), (session, access) -> {
-                    Reply.Captured captured = session.ask(
-                            Request.Capture.of(task, jobs.share(transfer.bandwidth())),
-                            Reply.Captured.class,
-                            transfer.progress());
-                    access.requireStored(captured, node);
-                    return captured.result();
-                });
+        return attempt(() -> jobs.streaming(this).capture(task, writer, transfer), (session, access) -> {
+            Reply.Captured captured = session.ask(
+                    Request.Capture.of(task, jobs.share(transfer.bandwidth())),
+                    Reply.Captured.class,
+                    transfer.progress());
+            access.requireStored(captured, node);
+            return captured.result();
+        });
     }
 
     @Override
     public RestoredTree restore(RestoreTask task, Transfer transfer) {
         requireVisible(task.location());
         return attempt(
-                () -> jobs.streaming(() -> task.run(this, transfer)),
+                () -> jobs.streaming(this).restore(task, transfer),
                 (session, _) -> session.ask(Request.Restore.of(task), Reply.Restored.class, transfer.progress())
                         .tree());
     }

@@ -6,10 +6,11 @@ import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.kube.model.Selection;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.mount.Leftovers;
-import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.NodeTransport;
 import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
+import dev.jangada.volumes.mover.Mover;
+import dev.jangada.volumes.mover.Streams;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public final class NodeJobs implements NodeTransport {
     /** Those whose Job is being deleted. They still count against the limit. */
     private final Set<JobHost> ending = new HashSet<>();
 
-    private final Semaphore streams = new Semaphore(NodeHosts.MAX_PARALLEL_STREAMS, true);
+    private final Streams streams = new Streams();
     private @Nullable TemporaryObjects temporary;
     private int nodeCount;
     private volatile Optional<Problem> fallback = Optional.empty();
@@ -105,18 +105,9 @@ public final class NodeJobs implements NodeTransport {
         return Math.ceilDiv(limit.bytesPerSecond(), Math.clamp(nodeCount, 1, options.parallel()));
     }
 
-    /** Does work whose data passes through this process, and so needs its buffers. */
-    <T> T streaming(Supplier<T> work) {
-        try {
-            streams.acquire();
-        } catch (InterruptedException e) {
-            throw interrupted();
-        }
-        try {
-            return work.get();
-        } finally {
-            streams.release();
-        }
+    /** The mover that passes the data of a node through this process. */
+    Mover streaming(JobHost host) {
+        return streams.limit(Mover.through(host));
     }
 
     static CancellationException interrupted() {

@@ -13,6 +13,7 @@ import dev.jangada.kube.model.Selection;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Message;
 import dev.jangada.problem.Problem;
+import dev.jangada.volumes.mover.Streams;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,9 +42,6 @@ public final class NodeHosts implements AutoCloseable {
 
     /** So many nodes are tried before the hosts count as unusable, because a single node may be down. */
     private static final int MAX_PROBES = 3;
-
-    /** For how many volumes data passes through this process at the same time. */
-    public static final int MAX_PARALLEL_STREAMS = 4;
 
     private final Map<String, Node> nodes = new TreeMap<>();
     private final List<Host> hosts;
@@ -132,7 +130,7 @@ public final class NodeHosts implements AutoCloseable {
 
     /** On how many nodes volumes are read at the same time. */
     public int parallel() {
-        return transport.map(NodeTransport::parallel).orElse(MAX_PARALLEL_STREAMS);
+        return transport.map(NodeTransport::parallel).orElse(Streams.MAX_PARALLEL);
     }
 
     /** Whether commands can run on only {@link #parallel} nodes at once. */

@@ -32,6 +32,7 @@ public final class LostDirectory {
                 storage,
                 /* savedAhead= */ new HashMap<>(),
                 new VolumePath(host, path, /* isMountPoint= */ false, /* isBlock= */ false),
+                host.mover(),
                 volume.pvc(),
                 volume.volume());
         this.backup = backup;

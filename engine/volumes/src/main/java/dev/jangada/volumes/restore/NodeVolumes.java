@@ -32,6 +32,8 @@ import dev.jangada.volumes.mount.NodeHosts;
 import dev.jangada.volumes.mount.Pods;
 import dev.jangada.volumes.mount.SystemDirectories;
 import dev.jangada.volumes.mount.VolumePath;
+import dev.jangada.volumes.mover.Mover;
+import dev.jangada.volumes.mover.Streams;
 import dev.jangada.volumes.store.Origin;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeCatalog;
@@ -62,6 +64,7 @@ public final class NodeVolumes implements VolumeAccess {
     private final boolean allowsHooks;
     private final Storage storage;
     private final Map<String, CapturedTree> savedAhead = new ConcurrentHashMap<>();
+    private final Streams streams = new Streams();
 
     /**
      * Where the files come from and are saved, and how they are moved.
@@ -210,15 +213,17 @@ public final class NodeVolumes implements VolumeAccess {
                     host.root().name(),
                     host.node());
         }
-        return new VolumeFiles(
-                storage, savedAhead, VolumePath.ofPod(hosts, helperPod.tree(), volume.tree(), system), pvc, volume);
+        VolumePath path = VolumePath.ofPod(hosts, helperPod.tree(), volume.tree(), system);
+        Mover mover = path.host().mover();
+        return new VolumeFiles(storage, savedAhead, path, hosts.usesJobs() ? mover : streams.limit(mover), pvc, volume);
     }
 
-    /** Over SSH, all data passes through this process. A Job writes one volume at a time, while its next ones are prepared. */
+    /** More volumes have their turn than are written, so that no link is idle while the next ones are prepared. A Job writes one at a time. */
     @Override
     public HostWorkers.Limits parallelism() {
-        int streams = NodeHosts.MAX_PARALLEL_STREAMS;
-        return new HostWorkers.Limits(hosts.parallel(), streams, hosts.usesJobs() ? Integer.MAX_VALUE : streams);
+        return hosts.usesJobs()
+                ? new HostWorkers.Limits(hosts.parallel(), Streams.MAX_PARALLEL, Integer.MAX_VALUE)
+                : new HostWorkers.Limits(2 * Streams.MAX_PARALLEL, Streams.MAX_PARALLEL, 2 * Streams.MAX_PARALLEL);
     }
 
     @Override

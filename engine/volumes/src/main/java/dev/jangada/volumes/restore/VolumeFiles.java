@@ -30,6 +30,7 @@ import dev.jangada.volumes.mount.TemporaryObjects;
 import dev.jangada.volumes.mount.VolumeApi;
 import dev.jangada.volumes.mount.VolumePath;
 import dev.jangada.volumes.mount.VolumeSource;
+import dev.jangada.volumes.mover.Mover;
 import dev.jangada.volumes.mover.RestoreTask;
 import dev.jangada.volumes.mover.VolumeLocation;
 import dev.jangada.volumes.plan.PathExclusions;
@@ -64,6 +65,7 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
     private NodeVolumes.Storage storage;
     private final Map<String, CapturedTree> savedAhead;
     private final VolumePath path;
+    private final Mover mover;
     private final KubeObject pvc;
     private final KubeObject volume;
 
@@ -72,11 +74,13 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
             NodeVolumes.Storage storage,
             Map<String, CapturedTree> savedAhead,
             VolumePath path,
+            Mover mover,
             KubeObject pvc,
             KubeObject volume) {
         this.savedAhead = savedAhead;
         this.storage = storage;
         this.path = path;
+        this.mover = mover;
         this.pvc = pvc;
         this.volume = volume;
     }
@@ -164,8 +168,8 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
         Transfer transfer = storage.transfer().withProgress(progress::report);
         CapturedTree earlier = savedAhead.remove(volume.uid());
         return earlier == null
-                ? writer.capture(path.host().mover(), data(excluded), transfer)
-                : writer.captureAgain(path.host().mover(), data(excluded), transfer, earlier, Optional.empty());
+                ? writer.capture(mover, data(excluded), transfer)
+                : writer.captureAgain(mover, data(excluded), transfer, earlier, Optional.empty());
     }
 
     @Override
@@ -283,8 +287,7 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
         Optional<RepositoryLock> lock = content.repository().lockForReading();
         try {
             RestoreTask task = task(backup, content, files, paths);
-            RestoredTree restored =
-                    path.host().mover().restore(task, storage.transfer().withProgress(progress::report));
+            RestoredTree restored = mover.restore(task, storage.transfer().withProgress(progress::report));
             NodeVolumes.warnings(restored, volume.name()).forEach(storage.warnings());
             if (!path.isBlock()) {
                 HostDirectory directory = task.location().directory(path.host().root());

@@ -298,7 +298,7 @@ final class VolumeFilesTest {
                     throw warning;
                 },
                 Optional.empty());
-        return new VolumeFiles(storage, savedAhead, at(path), pvc, VOLUME);
+        return new VolumeFiles(storage, savedAhead, at(path), at(path).host().mover(), pvc, VOLUME);
     }
 
     private StoredData backUp(String path, String... patterns) {

@@ -510,7 +510,7 @@ final class WalReplayTest {
                 Optional.empty());
         KubeObject pvc = KubeObject.of(KubeYaml.read(
                 "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, namespace: shop}}"));
-        new VolumeFiles(storage, new HashMap<>(), at(into), pvc, VOLUME)
+        new VolumeFiles(storage, new HashMap<>(), at(into), at(into).host().mover(), pvc, VOLUME)
                 .write(StoredData.of(planned.toJson()), List.of(), (_, _) -> {});
     }
 
