@@ -157,9 +157,18 @@ public record SharedRestores(Cluster cluster) {
                 .ifPresent(state -> warnIfLeft(folder, () -> {
                     try (LiveSource live = cluster.sources().openLive(new SourceName.Live(state.context()))) {
                         cluster.sharedRestores(live, cluster::repositoryKey).withdraw(folder.state());
-                        LeftHelpers.delete(live, folder.id(), namespacesWithData(Plan.open(folder.plan())));
+                        deleteHelpers(live, folder);
                     }
                 }));
+    }
+
+    private void deleteHelpers(LiveSource live, RestoreFolder folder) {
+        try {
+            LeftHelpers.delete(live, folder.id(), namespacesWithData(Plan.open(folder.plan())));
+        } catch (Problem problem) {
+            cluster.notices()
+                    .announce(new Problem(ExitCode.DONE, SharedMessage.HELPER_PODS_NOT_DELETED, folder.id(), problem));
+        }
     }
 
     private void warnIfLeft(RestoreFolder folder, Runnable deletion) {
