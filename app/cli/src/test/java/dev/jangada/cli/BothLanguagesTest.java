@@ -29,6 +29,7 @@ class BothLanguagesTest {
                         DocumentationTest.allWays().flatMap(way -> way.pages().stream()),
                         KubeadmPagesTest.PAGES.stream(),
                         Stream.of(KubeadmPagesTest.MOVE_PAGE),
+                        KubeadmPagesTest.SETUP_PAGES.stream(),
                         Stream.of(HostPage.values()).map(host -> host.page))
                 .flatMap(pages -> pages)
                 .toList();

@@ -2,6 +2,8 @@ package dev.jangada.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.lab.ControlPlane;
+import dev.jangada.lab.FakeReceiver;
 import dev.jangada.lab.Parts;
 import dev.jangada.lab.storage.Postgres;
 import dev.jangada.lab.storage.VolumeLab;
@@ -42,6 +44,7 @@ final class KubeadmPagesTest {
             "postgresql");
 
     static final String MOVE_PAGE = "move-cluster";
+    static final List<String> SETUP_PAGES = List.of("setup", "notifications", "fleet", "new-hosts");
 
     private static final String SHOP = "shop";
 
@@ -109,6 +112,21 @@ final class KubeadmPagesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "pt-BR"})
+    void aWorkstationIsSetUpAndLost(String language, @TempDir Path home) throws IOException {
+        try (Shell shell = shell(home, language);
+                FakeReceiver chat = FakeReceiver.start();
+                ControlPlane staging = ControlPlane.start()) {
+            shell.set("INVENTORY", lab.cluster().inventory().toString());
+            shell.set("SSH_KEY", lab.cluster().privateKey().toString());
+            shell.set("STAGING", staging.kubeconfig().toString());
+            shell.set("CHAT", chat.url());
+            reader(shell, home).follow(PageCommands.of(language, SETUP_PAGES));
+            assertThat(chat.requests()).isNotEmpty();
+        }
+    }
+
     private Shell shell(Path home, String language) throws IOException {
         Shell shell = Shell.forMany(
                 home, Files.createDirectory(home.resolve("work")), lab.cluster().kubeconfig());
@@ -136,6 +154,7 @@ final class KubeadmPagesTest {
         return new PageReader(
                 shell,
                 output -> Screen.withHome(output, home.resolve("work"))
+                        .replace(Screen.HOME + "/mnt", "/mnt")
                         .replaceAll("https://[\\d.]+:\\d+", "https://10.0.0.11:6443"));
     }
 }
