@@ -48,6 +48,12 @@ public enum DatabaseKind {
         return Stream.of(SQLITE, ROCKSDB, LMDB).anyMatch(kind -> kind.title.equals(title));
     }
 
+    /** Whether a product keeps merging its data into files with new names. */
+    public static boolean mergesFiles(String title) {
+        return Stream.of(REDIS, ELASTICSEARCH, CLICKHOUSE, ROCKSDB, PROMETHEUS, RABBITMQ)
+                .anyMatch(kind -> kind.title.equals(title));
+    }
+
     /** The kind that has a file or directory of this name. */
     public static Optional<DatabaseKind> ofName(String name, boolean isDirectory) {
         return ANY_NAME.matcher(name).matches()

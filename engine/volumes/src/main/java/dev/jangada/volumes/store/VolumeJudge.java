@@ -143,13 +143,15 @@ final class VolumeJudge {
         // Most of the bytes of a small database are in its journal, which gets a new name at each start.
         boolean wasFilled = held.equals(last)
                 && record.volume().filter(DataMarks::hasRestoredFiles).isPresent();
+        boolean keepsDatabase = mergesFiles(held)
+                && held.summary().database().equals(record.summary().database());
         return bytes >= needed
                 && !isInitializedAgain(held, content)
                 && compare(held, content, Long.MAX_VALUE)
                         .filter(shared -> !shared.isOtherDatabase() || !isOtherClaim(held, record))
                         .filter(shared ->
                                 (isSudden || wasFilled ? shared.bytesInSameNames() : shared.sameBytes()) >= needed
-                                        || (wasFilled && shared.hasMostNames()))
+                                        || (wasFilled && (keepsDatabase || shared.hasMostNames())))
                         .isPresent();
     }
 
@@ -212,12 +214,17 @@ final class VolumeJudge {
                 || volume.summary().isOfUnloggedTables()
                 || (volume.hasFiles()
                         && (CACHE_NAME.matcher(volume.name().name()).matches()
-                                || volume.lineage().turnovers() >= TURNOVERS_OF_A_CACHE
+                                || (volume.lineage().turnovers() >= TURNOVERS_OF_A_CACHE && !mergesFiles(volume))
                                 || ifReadable(() -> store.content(volume)
                                                 .files()
                                                 .find(CACHE_MARKER)
                                                 .isPresent())
                                         .orElse(false)));
+    }
+
+    /** The names of such files say nothing about their data. */
+    private static boolean mergesFiles(VolumeBackup volume) {
+        return volume.summary().database().filter(DatabaseKind::mergesFiles).isPresent();
     }
 
     private boolean isOtherClaim(VolumeBackup earlier, VolumeRecord record) {

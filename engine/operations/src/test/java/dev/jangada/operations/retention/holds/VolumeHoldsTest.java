@@ -11,6 +11,7 @@ import dev.jangada.backup.evidence.DrilledWorkload;
 import dev.jangada.backup.format.Backup;
 import dev.jangada.backup.retention.RetentionPeriod;
 import dev.jangada.backup.retention.RetentionPolicy;
+import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.ExcludedPaths;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kube.model.KubeObject;
@@ -54,6 +55,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nights of volume backups with {@code keepLast: 1} in a real repository. */
 @Tag("gate")
@@ -157,7 +160,11 @@ final class VolumeHoldsTest {
                     sizes.size(),
                     sizes.values().stream().mapToLong(size -> size).sum(),
                     Duration.ZERO,
-                    control.map(_ -> "PostgreSQL"),
+                    control.map(_ -> "PostgreSQL")
+                            .or(() -> sizes.keySet().stream()
+                                    .flatMap(file -> DatabaseKind.ofName(file, false).stream())
+                                    .map(DatabaseKind::title)
+                                    .findFirst()),
                     false,
                     Membership.NONE);
             return writer.finish(new VolumeRecord(
@@ -328,6 +335,37 @@ final class VolumeHoldsTest {
         backUp(1, Optional.of(Map.of("catalog", 1000, "table-a", 2000, "journal-2", 9000)), 1);
 
         assertThat(holds()).containsExactly("recreated@0");
+    }
+
+    /** The files of RocksDB after so many compactions. */
+    private static Map<String, Integer> rocksDb(int generation, int tableBytes) {
+        return Map.of(
+                "CURRENT",
+                16,
+                "MANIFEST-00000" + generation,
+                100,
+                "00001" + generation + ".sst",
+                tableBytes,
+                "00002" + generation + ".sst",
+                tableBytes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9000, recreated@0", "2000, replaced@0"})
+    void aRestoredDatabaseThatHasMergedItsFilesIsJudgedByItsSize(int tableBytes, String hold) {
+        backUp(rocksDb(1, 9000));
+        restoreToANewVolume();
+        backUp(rocksDb(2, tableBytes));
+        assertThat(holds()).containsExactly(hold);
+    }
+
+    @Test
+    void aDatabaseThatMergesItsFilesEveryNightIsNoCache() {
+        for (int day = 0; day < 3; day++) {
+            backUp(rocksDb(day, 9000));
+        }
+        backUp(Map.of());
+        assertThat(holds()).containsExactly("shrunk@2");
     }
 
     @Test
