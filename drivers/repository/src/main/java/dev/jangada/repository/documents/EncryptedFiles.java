@@ -66,6 +66,11 @@ public record EncryptedFiles(Backend backend, EncryptionKey key, Saver saver) {
      * @throws MalformedException if the file is corrupt, or the storage cannot read it
      */
     public byte[] read(FileKind kind, Id id) throws MalformedException {
+        return EncryptedDocument.decrypt(encrypted(kind, id), key);
+    }
+
+    /** The first half of {@link #read}: the bytes of the file, compared with its name. */
+    public byte[] encrypted(FileKind kind, Id id) throws MalformedException {
         Handle handle = Handle.of(kind, id.toString());
         byte[] bytes = load(handle);
         if (!Id.of(bytes).equals(id)) {
@@ -77,7 +82,7 @@ public record EncryptedFiles(Backend backend, EncryptionKey key, Saver saver) {
                 throw new MalformedException(DamageMessage.OTHER_CONTENT);
             }
         }
-        return EncryptedDocument.decrypt(bytes, key);
+        return bytes;
     }
 
     private byte[] load(Handle handle) throws MalformedException {

@@ -1,5 +1,6 @@
 package dev.jangada.repository.index;
 
+import dev.jangada.concurrent.MemoryBudget;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
@@ -7,6 +8,7 @@ import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.backend.Handle;
 import dev.jangada.repository.backend.MissingFileException;
 import dev.jangada.repository.documents.EncryptedFiles;
+import dev.jangada.repository.format.EncryptedDocument;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.IndexDocument;
 import dev.jangada.repository.format.MalformedException;
@@ -21,6 +23,9 @@ import java.util.function.BiConsumer;
 
 /** Loads the index files of a repository into memory. */
 public final class IndexLoader {
+
+    /** How many bytes of index files are unpacked at a time. Their JSON is four times as large. */
+    private static final int MAX_UNPACKED_BYTES = 4 << 20;
 
     private IndexLoader() {}
 
@@ -133,12 +138,19 @@ public final class IndexLoader {
             Collection<Id> ids,
             Names names,
             BiConsumer<Id, MalformedException> damaged) {
+        var unpacking = new MemoryBudget(MAX_UNPACKED_BYTES);
         Workers.forEach(ids, files.backend().connections(), id -> {
             try {
-                IndexDocument.read(files.read(FileKind.INDEX, id), (pack, blobs) -> {
-                    index.add(pack, blobs);
-                    names.named(id, pack, blobs.size());
-                });
+                byte[] encrypted = files.encrypted(FileKind.INDEX, id);
+                unpacking.reserve(encrypted.length);
+                try {
+                    IndexDocument.read(EncryptedDocument.decrypt(encrypted, files.key()), (pack, blobs) -> {
+                        index.add(pack, blobs);
+                        names.named(id, pack, blobs.size());
+                    });
+                } finally {
+                    unpacking.release(encrypted.length);
+                }
             } catch (MalformedException e) {
                 damaged.accept(id, e);
             } catch (MissingFileException replacedMeanwhile) {
