@@ -432,10 +432,13 @@ final class RestoreTest {
         lab.sh(full, "head -c 3M /dev/urandom >other");
         List<String> before = lab.describe(full);
 
-        restore.requireSpace(lab.at(full), ExcludedPaths.NONE, 2 << 20);
+        restore.requireSpace(lab.at(full), ExcludedPaths.NONE, 2 << 20, 512 << 10);
 
         assertThat(lab.describe(full)).isEqualTo(before);
-        assertThatThrownBy(() -> restore.requireSpace(lab.at(small), ExcludedPaths.NONE, 2 << 20))
+        assertThatThrownBy(() ->
+                        restore.requireSpace(lab.at(lab.newMount("size=3m")), ExcludedPaths.NONE, 2 << 20, 2 << 20))
+                .satisfies(hasProblem(ExitCode.REFUSED, TreeMessage.NOT_ENOUGH_SPACE));
+        assertThatThrownBy(() -> restore.requireSpace(lab.at(small), ExcludedPaths.NONE, 2 << 20, 0))
                 .satisfies(hasProblem(ExitCode.REFUSED, TreeMessage.NOT_ENOUGH_SPACE));
     }
 

@@ -96,6 +96,12 @@ final class DirectoryRestore implements AutoCloseable {
         return neededBytes <= availableBytes();
     }
 
+    /** Counts bytes that the caller will write afterwards as needed too. */
+    DirectoryRestore adding(long bytes) {
+        neededBytes += bytes;
+        return this;
+    }
+
     /** Plans, and fails if the result does not fit. Returns whether it fits only with all holes of its sparse files. */
     boolean planWithinSpace() {
         try (var listed = new EntrySpool(scratch);

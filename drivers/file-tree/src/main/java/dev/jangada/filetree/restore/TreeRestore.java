@@ -88,14 +88,25 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
      * Checks that a restore with {@link Existing#REPLACE} would fit into a directory, which may be in use. Changes nothing.
      *
      * @param bytes the size of all files of the tree; with that much free space, the directory is not even listed
+     * @param addedBytes what the caller will write after the tree
      * @throws Problem with {@link ExitCode#REFUSED} if it would not fit, or be refused for another reason that a listing shows
      */
-    public void requireSpace(HostDirectory target, ExcludedPaths neverDeleted, long bytes) {
+    public void requireSpace(HostDirectory target, ExcludedPaths neverDeleted, long bytes, long addedBytes) {
         RemoteDirectory remote = RemoteDirectory.open(target, transfer);
         var selection = new Selection(tree, paths);
-        if (remote.availableBytes() < bytes
-                && !with(selection, remote, neverDeleted, Optional.empty(), DirectoryRestore::fitsIfAllIsWritten)) {
-            var _ = with(selection, remote, neverDeleted, Optional.empty(), DirectoryRestore::planWithinSpace);
+        if (remote.availableBytes() < bytes + addedBytes
+                && !with(
+                        selection,
+                        remote,
+                        neverDeleted,
+                        Optional.empty(),
+                        restore -> restore.adding(addedBytes).fitsIfAllIsWritten())) {
+            var _ = with(
+                    selection,
+                    remote,
+                    neverDeleted,
+                    Optional.empty(),
+                    restore -> restore.adding(addedBytes).planWithinSpace());
         }
     }
 

@@ -18,7 +18,6 @@ import dev.jangada.filetree.restore.WrittenTree;
 import dev.jangada.hosts.Command;
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.kube.model.KubeObject;
-import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.NodeType;
@@ -313,18 +312,11 @@ final class VolumeFiles implements VolumeAccess.OpenVolume {
         VolumeBackup backup = NodeVolumes.require(storage.catalog(), files);
         RestoreTask task = task(backup, storage.store().content(backup), files, paths);
         new TreeRestore(task.tree(), paths, storage.transfer())
-                .requireSpace(task.location().directory(path.host().root()), task.neverDeleted(), files.bytes());
-        long logBytes = files.replay().map(StoredData.Replay::bytes).orElse(0L);
-        if (logBytes > 0
-                && RemoteDirectory.open(task.location().directory(path.host().root()), storage.transfer())
-                                .availableBytes()
-                        < logBytes) {
-            throw new Problem(
-                    ExitCode.REFUSED,
-                    VolumeRestoreMessage.NO_ROOM_FOR_WAL,
-                    pvc.name(),
-                    new ByteSize.Argument(logBytes));
-        }
+                .requireSpace(
+                        task.location().directory(path.host().root()),
+                        task.neverDeleted(),
+                        files.bytes(),
+                        files.replay().map(StoredData.Replay::bytes).orElse(0L));
     }
 
     private RestoreTask task(VolumeBackup backup, VolumeContent content, StoredData files, List<String> paths) {
