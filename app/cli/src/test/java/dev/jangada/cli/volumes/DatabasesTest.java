@@ -559,6 +559,19 @@ final class DatabasesTest {
         List.of("carts", "carts-copy", "carts-later").forEach(lab::deleteNamespace);
     }
 
+    @Test
+    void unloggedTablesComeBackBesideTheDumpOfTheUser() throws IOException {
+        Bank.POSTGRES.create(lab, "visits");
+        lab.awaitReady("visits", "postgres-0");
+        lab.kubectl("annotate", "pod", "postgres-0", "--namespace=visits", "k8up.io/backupcommand=echo own");
+        psql("visits", "CREATE UNLOGGED TABLE visits AS SELECT generate_series(1, 127) AS id");
+        volumes("includeNamespaces: [visits], hooks: true");
+        assertThat(backup()).containsKey("unlogged.postgres-0.pod");
+        new VolumeTrial(lab, "visits", backups).restore("--namespace-mapping=visits=visits-copy");
+        assertThat(psql("visits-copy", "SELECT count(*) FROM visits")).startsWith("127");
+        List.of("visits", "visits-copy").forEach(lab::deleteNamespace);
+    }
+
     private String psql(String namespace, String statements) {
         return lab.exec(namespace, "postgres-0", "PGPASSWORD=$POSTGRES_PASSWORD psql -qAtc '" + statements + "'");
     }

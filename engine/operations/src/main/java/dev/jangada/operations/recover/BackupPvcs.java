@@ -165,7 +165,8 @@ final class BackupPvcs implements AutoCloseable {
     List<VolumeBackup> dumps() {
         return volumes.dumps().stream()
                 .filter(dump -> stored.containsKey(dump.name())
-                        && DumpCommands.workload(objects, Selection.ALL, dump.name())
+                        && DumpCommands.workload(
+                                        objects, Selection.ALL, dump.summary().workloadOfDump())
                                 .isPresent())
                 .toList();
     }

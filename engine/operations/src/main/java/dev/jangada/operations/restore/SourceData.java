@@ -266,7 +266,7 @@ final class SourceData implements VolumeBackups {
         for (VolumeBackup dump : volumes.dumps()) {
             VolumeName name = dump.name();
             String namespace = chosen.namespaceMapping().getOrDefault(name.namespace(), name.namespace());
-            DumpCommands.workload(objects, chosen.selection(), name)
+            DumpCommands.workload(objects, chosen.selection(), dump.summary().workloadOfDump())
                     .filter(_ -> !missing.contains(name))
                     .ifPresent(workload -> {
                         notes.addAll(dumpCommands(dump, sourceName(), namespace));
@@ -356,7 +356,7 @@ final class SourceData implements VolumeBackups {
                         user.name() + "." + user.kind().toLowerCase(Locale.ROOT)))
                 .collect(Collectors.toSet());
         return volumes.dumps().stream()
-                .filter(dump -> names.contains(dump.name()) && !missing.contains(dump.name()))
+                .filter(dump -> names.contains(dump.summary().workloadOfDump()) && !missing.contains(dump.name()))
                 .flatMap(dump -> dumpCommands(dump, volumes.sourceOf(dump).toString(), entry.namespace()).stream())
                 .toList();
     }

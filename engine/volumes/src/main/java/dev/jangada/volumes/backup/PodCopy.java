@@ -32,6 +32,7 @@ import dev.jangada.volumes.store.Membership;
 import dev.jangada.volumes.store.VolumeName;
 import dev.jangada.volumes.store.VolumeRun.Missing;
 import dev.jangada.volumes.store.VolumeRun.Stored;
+import dev.jangada.volumes.store.VolumeSummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -459,7 +460,7 @@ final class PodCopy implements AutoCloseable {
                 .flatMap(pod -> servers(pod, claim, postgres))
                 .toList();
         List<LocalizedMessage> failures = useFirst(servers, server -> {
-            var name = new VolumeName(claim.namespace(), server.dumpName());
+            VolumeName name = nameOfUnloggedTables(server);
             if (isFree(name)) {
                 stored.put(
                         name,
@@ -472,7 +473,7 @@ final class PodCopy implements AutoCloseable {
             }
         });
         if (!failures.isEmpty()) {
-            var name = new VolumeName(claim.namespace(), servers.getFirst().dumpName());
+            VolumeName name = nameOfUnloggedTables(servers.getFirst());
             gaps.put(
                     name,
                     new Missing(
@@ -482,6 +483,13 @@ final class PodCopy implements AutoCloseable {
                                     failures.getFirst(),
                                     LiveCopies.acceptCommand(claim)))));
         }
+    }
+
+    /** The user's own dump can have the usual name, and no restore loads that by itself. */
+    private VolumeName nameOfUnloggedTables(DatabaseContainer server) {
+        boolean hasOwnDump = run.options().hooks() && DatabaseDump.isIn(server.pod());
+        return new VolumeName(
+                server.pod().namespace(), (hasOwnDump ? VolumeSummary.UNLOGGED_PREFIX : "") + server.dumpName());
     }
 
     /** Whether no other database has changed in a volume. */

@@ -5,6 +5,7 @@ import dev.jangada.problem.LocalizedMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What lists and plans show about a volume backup. It is stored in the snapshot's tags, so reading it needs no index.
@@ -31,6 +32,9 @@ public record VolumeSummary(
         Optional<String> database,
         boolean isUnprotected,
         Membership membership) {
+
+    /** Begins the name of the dump of unlogged tables if their Pod has a dump command of its own. */
+    public static final String UNLOGGED_PREFIX = "unlogged.";
 
     public VolumeSummary {
         method = name.equals(VolumeName.IMAGES) ? VolumeMethod.IMAGES : method;
@@ -69,6 +73,13 @@ public record VolumeSummary(
     /** Whether it is the dump of PostgreSQL's unlogged tables, which completes a consistent copy of its files. */
     public boolean isOfUnloggedTables() {
         return isBuiltInDump() && database.equals(Optional.of(DatabaseKind.POSTGRESQL.title()));
+    }
+
+    /** The workload or Pod of a dump, as {@code NAME.KIND}. */
+    public VolumeName workloadOfDump() {
+        return isOfUnloggedTables() && name.name().matches(Pattern.quote(UNLOGGED_PREFIX) + ".+[.].+")
+                ? new VolumeName(name.namespace(), name.name().substring(UNLOGGED_PREFIX.length()))
+                : name;
     }
 
     /** Whether two copies of one run and group show the same instant. */
