@@ -5,9 +5,6 @@ import dev.jangada.filetree.entry.Entry;
 import dev.jangada.filetree.entry.TreePath;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -141,12 +138,8 @@ public final class DatabaseParts {
         if (tree.find(path).filter(node -> node.type() == NodeType.FILE).isEmpty()) {
             return false;
         }
-        try (InputStream in = tree.read(path)) {
-            return new String(in.readNBytes(DatabaseKind.SQLITE_HEADER.length()), StandardCharsets.ISO_8859_1)
-                    .equals(DatabaseKind.SQLITE_HEADER);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new String(tree.head(path, DatabaseKind.SQLITE_HEADER.length()), StandardCharsets.ISO_8859_1)
+                .equals(DatabaseKind.SQLITE_HEADER);
     }
 
     /** Returns what tells to which database of some backups, which share a repository, one of their entries belongs. For one thread. */

@@ -7,7 +7,9 @@ import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Node;
 import dev.jangada.repository.format.NodeType;
 import dev.jangada.repository.messages.RepositoryMessage;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +91,15 @@ public record StoredTree(Repository repository, Node root) {
         }
         // The root of this reader is not used.
         return repository.tree(new Id(0, 0, 0, 0)).read(node);
+    }
+
+    /** The first bytes of a file, or all of a shorter one. Fails as {@link #read} does. */
+    public byte[] head(String path, int bytes) {
+        try (InputStream in = read(path)) {
+            return in.readNBytes(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A crafted link could have a subtree too. */

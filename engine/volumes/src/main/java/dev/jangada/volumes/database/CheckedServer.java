@@ -2,7 +2,6 @@ package dev.jangada.volumes.database;
 
 import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +31,7 @@ public sealed interface CheckedServer extends Database permits DatabaseServer, R
     }
 
     /** What tells a data directory from those of other installations; empty if the product has nothing of the kind. */
-    default String identity(StoredTree files, String directory) throws IOException {
+    default String identity(StoredTree files, String directory) {
         return "";
     }
 

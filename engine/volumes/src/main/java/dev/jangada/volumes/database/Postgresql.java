@@ -6,7 +6,6 @@ import dev.jangada.kube.cluster.exec.Container;
 import dev.jangada.kube.cluster.exec.PodExec;
 import dev.jangada.problem.Problem;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -99,11 +98,9 @@ public record Postgresql() implements DatabaseServer {
 
     /** The system identifier. Source: ControlFileData in PostgreSQL's pg_control.h. It has the byte order of the machine. */
     @Override
-    public String identity(StoredTree files, String directory) throws IOException {
-        try (InputStream in = files.read(directory + "/" + CONTROL_FILE)) {
-            byte[] first = Arrays.copyOf(in.readNBytes(Long.BYTES), Long.BYTES);
-            return Long.toString(
-                    ByteBuffer.wrap(first).order(ByteOrder.LITTLE_ENDIAN).getLong());
-        }
+    public String identity(StoredTree files, String directory) {
+        byte[] first = Arrays.copyOf(files.head(directory + "/" + CONTROL_FILE, Long.BYTES), Long.BYTES);
+        return Long.toString(
+                ByteBuffer.wrap(first).order(ByteOrder.LITTLE_ENDIAN).getLong());
     }
 }

@@ -8,9 +8,6 @@ import dev.jangada.repository.format.NodeType;
 import dev.jangada.volumes.database.CheckedServer;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeStore;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,7 +100,7 @@ record StoredDatabase(
         byte[] header = DatabaseKind.SQLITE_HEADER.getBytes(StandardCharsets.US_ASCII);
         candidates.stream()
                 .filter(path -> {
-                    byte[] first = head(files, path, header.length);
+                    byte[] first = files.head(path, header.length);
                     // Other products use these names too, but no format begins with zeros only.
                     return Arrays.equals(first, header)
                             || (SQLITE_NAME.matcher(path).matches() && Arrays.equals(first, new byte[header.length]));
@@ -143,22 +140,10 @@ record StoredDatabase(
                                 .flatMap(name -> entry.apply(name).stream())
                                 .anyMatch(node -> node.size() > 0
                                         && node.attributes().modified().isAfter(begun));
-                try {
-                    return Optional.of(of(
-                            server.kind(), claim, directory, server.identity(files, directory), file.get(), wasInUse));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
+                return Optional.of(
+                        of(server.kind(), claim, directory, server.identity(files, directory), file.get(), wasInUse));
             }
         }
         return Optional.empty();
-    }
-
-    private static byte[] head(StoredTree files, String path, int bytes) {
-        try (InputStream in = files.read(path)) {
-            return in.readNBytes(bytes);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -4,6 +4,7 @@ import dev.jangada.filetree.DatabaseKind;
 import dev.jangada.filetree.StoredTree;
 import dev.jangada.repository.format.NodeType;
 import dev.jangada.volumes.store.Consistency;
+import dev.jangada.volumes.store.PostgresIdentity;
 import dev.jangada.volumes.store.TopDirectories;
 import dev.jangada.volumes.store.VolumeBackup;
 import dev.jangada.volumes.store.VolumeName;
@@ -18,8 +19,6 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -45,24 +44,9 @@ public record StoredPostgres(
         return backup.hasFiles() && backup.summary().database().equals(Optional.of(DatabaseKind.POSTGRESQL.title()));
     }
 
-    /** The data directory in a backup. If it has several, as after an upgrade, that of a running server comes first. */
+    /** As {@link PostgresIdentity#dataDirectory}. */
     public static Optional<String> dataDirectory(VolumeStore store, VolumeBackup backup) {
-        StoredTree files = store.content(backup).files();
-        return Stream.of("/postmaster.pid", "/PG_VERSION")
-                .flatMap(name ->
-                        directoryWith(
-                                files,
-                                name,
-                                directory -> files.find(directory + "/" + ControlFile.PATH)
-                                        .isPresent())
-                                .stream())
-                .findFirst();
-    }
-
-    private static Optional<String> directoryWith(StoredTree files, String entry, Predicate<String> test) {
-        UnaryOperator<String> parent = path -> path.substring(0, path.length() - entry.length());
-        return TopDirectories.find(files, (path, _) -> path.endsWith(entry) && test.test(parent.apply(path)))
-                .map(parent);
+        return PostgresIdentity.dataDirectory(store.content(backup).files());
     }
 
     /**
@@ -85,7 +69,7 @@ public record StoredPostgres(
         List<VolumeName> rest = UnfitCopies.restOfServers(store, namespace).getOrDefault(data.name(), List.of());
         return Stream.concat(namespace.stream().filter(other -> rest.contains(other.name())), Stream.of(data))
                 .filter(other -> other.origin().equals(data.origin()))
-                .flatMap(other -> directoryWith(store.content(other).files(), "/archive_status", _ -> true)
+                .flatMap(other -> TopDirectories.withEntry(store.content(other).files(), "/archive_status", _ -> true)
                         .map(log -> new StoredPostgres(store, data, directory, control, other, log))
                         .stream())
                 .findFirst();

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Searches the first directories of a volume backup, because the data directory of a database is near the top. */
 public final class TopDirectories {
@@ -33,5 +35,12 @@ public final class TopDirectories {
             });
         }
         return found.stream().findFirst();
+    }
+
+    /** The first directory that has an entry, such as {@code /PG_VERSION}, and passes a test. */
+    public static Optional<String> withEntry(StoredTree files, String entry, Predicate<String> test) {
+        UnaryOperator<String> parent = path -> path.substring(0, path.length() - entry.length());
+        return find(files, (path, _) -> path.endsWith(entry) && test.test(parent.apply(path)))
+                .map(parent);
     }
 }
