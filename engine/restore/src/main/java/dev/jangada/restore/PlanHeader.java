@@ -251,8 +251,17 @@ public record PlanHeader(
 
     /** The ID of the restore that the plan undoes, if it does. */
     public Optional<String> undoes() {
+        return idIn(RestoreMessage.UNDOES);
+    }
+
+    /** The ID of the restore whose workloads the plan starts, if it does. */
+    public Optional<String> starts() {
+        return idIn(RestoreMessage.STARTS);
+    }
+
+    private Optional<String> idIn(RestoreMessage message) {
         return notes.stream()
-                .filter(note -> note.message() == RestoreMessage.UNDOES)
+                .filter(note -> note.message() == message)
                 .flatMap(note -> note.arguments().stream())
                 .findFirst();
     }

@@ -405,10 +405,13 @@ final class LostWorkstationTest extends VolumeDataTarget {
                                 key,
                                 TIMEOUT,
                                 new RestoreListener() {})
-                        .run(Optional.of(files), () -> {
-                            shared.save();
-                            afterSave.run();
-                        });
+                        .run(
+                                Optional.of(files),
+                                () -> {
+                                    shared.save();
+                                    afterSave.run();
+                                },
+                                () -> {});
             }
             return RestoreReport.of(folder);
         }

@@ -130,7 +130,7 @@ final class NewVolumeTest extends VolumeDataTarget {
                         restores.key(),
                         TIMEOUT,
                         new RestoreListener() {})
-                .run(Optional.of(files), () -> {});
+                .run(Optional.of(files), () -> {}, () -> {});
         return RestoreReport.of(Restoring.folder(plan));
     }
 

@@ -324,7 +324,7 @@ abstract class VolumeDataTarget extends RestoreTarget {
                         restores.key(),
                         wait,
                         new RestoreListener() {})
-                .run(Optional.of(volumes), () -> {});
+                .run(Optional.of(volumes), () -> {}, () -> {});
         return RestoreReport.of(Restoring.folder(plan));
     }
 }

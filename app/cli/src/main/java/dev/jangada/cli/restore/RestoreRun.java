@@ -159,16 +159,23 @@ record RestoreRun(
 
     /** Plans to start what a restore has left stopped; empty if there is nothing to start. */
     static Optional<RestoreRun> start(
-            Jangada jangada, RestoreFolder done, Optional<SourceName.Live> to, boolean force) {
-        SourceName.Live target = target(jangada, Plan.open(done.plan()).header(), cluster(jangada, done, to));
+            Jangada jangada, RestoreFolder done, ApplyOptions options, RepositoryAccessOptions repository) {
+        SourceName.Live target =
+                target(jangada, Plan.open(done.plan()).header(), cluster(jangada, done, options.cluster()));
+        Cluster cluster = repository.cluster(jangada);
         return PlannedRestore.start(
-                        jangada.globals().cluster().sources(),
+                        cluster.sources(),
                         restores(jangada),
                         done,
                         target,
                         restores(jangada).create(),
-                        force)
-                .map(planned -> ofItself(jangada, planned));
+                        options.force)
+                .map(planned -> new RestoreRun(
+                        jangada,
+                        cluster,
+                        planned,
+                        GapSummary.lines(jangada.terminal(), planned.gaps()),
+                        FollowUpCommand.of(jangada, repository)));
     }
 
     /** Checks whether the workloads and PVCs of an earlier restore work now. */
@@ -183,11 +190,8 @@ record RestoreRun(
 
     /** Plans to rebind the PersistentVolumes of a cluster to their claims. */
     static RestoreRun rebind(Jangada jangada, SourceName.Live cluster) {
-        return ofItself(
-                jangada, PlannedRestore.rebind(jangada.globals().cluster().sources(), restores(jangada), cluster));
-    }
-
-    private static RestoreRun ofItself(Jangada jangada, PlannedRestore planned) {
+        PlannedRestore planned =
+                PlannedRestore.rebind(jangada.globals().cluster().sources(), restores(jangada), cluster);
         return new RestoreRun(
                 jangada,
                 jangada.globals().cluster(),

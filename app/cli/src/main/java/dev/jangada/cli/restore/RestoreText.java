@@ -225,11 +225,8 @@ final class RestoreText implements RestoreOutput {
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_START, withoutRepository));
         }
         if (holdsBack || consequences.holdsBack()) {
-            String stopped = header.notes().stream()
-                    .filter(note -> note.message() == RestoreMessage.STARTS)
-                    .map(note -> followUp.globals().followUp(note.arguments().getFirst()))
-                    .findFirst()
-                    .orElse(withoutRepository);
+            String stopped =
+                    header.starts().map(id -> followUp.globals().followUp(id)).orElse(withoutRepository);
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_FORCE, stopped));
         }
         if (wrote(report) && !consequences.rulesOutUndo()) {

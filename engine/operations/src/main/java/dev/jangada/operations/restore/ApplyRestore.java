@@ -191,7 +191,8 @@ public final class ApplyRestore {
                                     new RestoreListener() {},
                                     Optional.empty(),
                                     UnaryOperator::identity,
-                                    checkpoint));
+                                    checkpoint,
+                                    () -> {}));
             new RestoreSource(cluster, restore, Optional.empty(), List.of()).settle();
         } else {
             restore.discard();
@@ -224,7 +225,8 @@ public final class ApplyRestore {
                     listener,
                     Optional.ofNullable(data).map(DataSession::access),
                     () -> EncryptedSecrets.newKey(restore.folder(), Optional.of(repository.get())),
-                    checkpoint);
+                    checkpoint,
+                    () -> {});
         }
     }
 
@@ -287,6 +289,7 @@ public final class ApplyRestore {
         Optional<Problem> notRetained = SourceClusterVolumes.retain(cluster, restore);
         Instant begun = Instant.now();
         Optional<Problem> stopped = Optional.empty();
+        var notLoaded = new ArrayList<Problem>();
         RestoreReport report;
         try {
             report = new SharedRestores(cluster)
@@ -300,8 +303,10 @@ public final class ApplyRestore {
                                     listener,
                                     access,
                                     () -> encryption(repository, resume),
-                                    checkpoint));
-            StartedDatabases.load(cluster, restore);
+                                    checkpoint,
+                                    () -> StartedDatabases.load(cluster, restore)
+                                            .ifPresent(notLoaded::add)));
+            stopped = notLoaded.stream().findFirst();
         } catch (Problem problem) {
             if (Interruption.caused(problem)) {
                 throw problem;

@@ -288,7 +288,8 @@ public record PlannedRestore(
             RestoreListener listener,
             Optional<VolumeAccess> access,
             Supplier<UnaryOperator<KubeObject>> encryption,
-            Runnable checkpoint) {
+            Runnable checkpoint,
+            Runnable lastStep) {
         LiveSource cluster = liveTarget();
         saveOverwritten(tool, resume, encryption);
         StoppedObjects.saveHeldBack(plan, folder, source);
@@ -303,8 +304,13 @@ public record PlannedRestore(
                         restores.key(folder.state()),
                         waitForVolumes,
                         listener)
-                .run(access, checkpoint);
+                .run(access, checkpoint, lastStep);
         return RestoreReport.of(folder);
+    }
+
+    /** The restore whose workloads this plan starts, if this machine has it. */
+    Optional<RestoreFolder> started() {
+        return plan.header().starts().filter(restores::has).map(restores::open);
     }
 
     LiveSource liveTarget() {

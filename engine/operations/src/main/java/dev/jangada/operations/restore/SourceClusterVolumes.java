@@ -10,7 +10,6 @@ import dev.jangada.restore.Action;
 import dev.jangada.restore.Plan;
 import dev.jangada.restore.PlanHeader.ClusterIdentity;
 import dev.jangada.restore.RestoreFlag;
-import dev.jangada.restore.RestoreMessage;
 import dev.jangada.restore.RestoreOptions;
 import dev.jangada.restore.RestoredKinds;
 import dev.jangada.restore.data.Application;
@@ -30,12 +29,7 @@ final class SourceClusterVolumes {
      * @return present if that cluster answers, and refuses. The user has insisted already, so this only makes the restore incomplete
      */
     static Optional<Problem> retain(Cluster cluster, PlannedRestore restore) {
-        Optional<Plan> started = restore.plan().header().notes().stream()
-                .filter(note -> note.message() == RestoreMessage.STARTS)
-                .map(note -> note.arguments().getFirst())
-                .filter(restore.restores()::has)
-                .map(id -> Plan.open(restore.restores().open(id).plan()))
-                .findFirst();
+        Optional<Plan> started = restore.started().map(done -> Plan.open(done.plan()));
         RestoreOptions own = restore.plan().header().options();
         return started.or(() ->
                         Optional.of(restore.plan()).filter(_ -> own.has(RestoreFlag.FORCE) && !own.stopsWorkloads()))

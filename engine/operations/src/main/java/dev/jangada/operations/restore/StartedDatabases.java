@@ -33,24 +33,20 @@ final class StartedDatabases {
     /**
      * Does nothing unless the plan is a start that needs it.
      *
-     * @throws Problem if a dump is not loaded
+     * @return why a dump is not loaded. The start still ends, because the user loads it, and a resume would overwrite newer rows
      */
-    static void load(Cluster cluster, PlannedRestore start) {
-        start.plan().header().notes().stream()
-                .filter(note -> note.message() == RestoreMessage.STARTS
-                        && start.restores().has(note.arguments().getFirst()))
-                .forEach(note -> load(
-                        cluster, start, start.restores().open(note.arguments().getFirst())));
+    static Optional<Problem> load(Cluster cluster, PlannedRestore start) {
+        return start.started().flatMap(done -> load(cluster, start, done));
     }
 
-    private static void load(Cluster cluster, PlannedRestore start, RestoreFolder done) {
+    private static Optional<Problem> load(Cluster cluster, PlannedRestore start, RestoreFolder done) {
         Plan plan = Plan.open(done.plan());
         List<String> commands = plan.header().notes().stream()
                 .filter(note -> note.message() == RestoreMessage.DATA_UNLOGGED_TABLES)
                 .map(note -> note.arguments().getLast())
                 .toList();
         if (commands.isEmpty()) {
-            return;
+            return Optional.empty();
         }
         var started = new HashSet<ObjectKey>();
         start.plan().entries((entry, _) -> started.add(entry.target()));
@@ -64,7 +60,7 @@ final class StartedDatabases {
             }
         });
         if (restored.isEmpty()) {
-            return;
+            return Optional.empty();
         }
         List<LocalizedMessage> failures;
         try (Repository repository = cluster.repository().open()) {
@@ -76,13 +72,10 @@ final class StartedDatabases {
             }
             failures = List.of(problem.localized());
         }
-        if (!failures.isEmpty()) {
-            throw new Problem(
-                    ExitCode.INCOMPLETE,
-                    ApplyMessage.STARTED_WITHOUT_ROWS,
-                    failures.getFirst(),
-                    String.join("\n", commands));
-        }
+        return failures.stream()
+                .findFirst()
+                .map(first -> new Problem(
+                        ExitCode.INCOMPLETE, ApplyMessage.STARTED_WITHOUT_ROWS, first, String.join("\n", commands)));
     }
 
     /** The workloads that mount a PVC, its Pods, and the custom resource that owns it. */

@@ -142,7 +142,7 @@ public final class Applier {
      * @throws java.util.concurrent.CancellationException if the thread is interrupted. The journal has everything that was done until then
      */
     public void run() {
-        run(Optional.empty(), () -> {});
+        run(Optional.empty(), () -> {}, () -> {});
     }
 
     /**
@@ -150,8 +150,9 @@ public final class Applier {
      *
      * @param access reads and writes the files; required if the plan writes any
      * @param checkpoint see {@link JournalWriter#checkpoint}
+     * @param lastStep work after the objects, which a resumed restore repeats if it was interrupted
      */
-    public void run(Optional<VolumeAccess> access, Runnable checkpoint) {
+    public void run(Optional<VolumeAccess> access, Runnable checkpoint, Runnable lastStep) {
         requireApplicable();
         var throttle = new Throttle();
         var requests = new Requests(target.client(), throttle);
@@ -166,6 +167,7 @@ public final class Applier {
                 journal.checkpoint();
                 var data = new DataRun(folder.id(), target, requests, leases, access, journal, listener, volumeTimeout);
                 new Run(journal, objectApplier(journal, requests), throttle, volumes, data).run();
+                lastStep.run();
                 journal.writeEnd();
             }
         } catch (IOException e) {

@@ -373,12 +373,10 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
 
     /** A start leads back to its restore, whose report names the dangers. */
     private static Html heldBack(PageContext context, RestoreStage stage, PlanHeader header) {
-        return header.notes().stream()
-                .filter(note -> note.message() == RestoreMessage.STARTS)
-                .findFirst()
-                .map(note -> item(
+        return header.starts()
+                .map(id -> item(
                         RestorePageMessage.STILL_HELD_BACK,
-                        button(RestoreAddress.of(note.arguments().getFirst()), RestorePageMessage.SEE_RESTORE)))
+                        button(RestoreAddress.of(id), RestorePageMessage.SEE_RESTORE)))
                 .orElseGet(() -> item(
                         RestorePageMessage.FORCE_START_HINT,
                         actionButton(
