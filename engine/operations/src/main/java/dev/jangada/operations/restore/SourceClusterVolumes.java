@@ -19,7 +19,6 @@ import java.util.Optional;
 
 /** Keeps the cluster that was backed up from deleting the disks on which a restore starts workloads in another one. */
 final class SourceClusterVolumes {
-    private static final int MAX_LISTED = 10;
 
     private SourceClusterVolumes() {}
 
@@ -64,7 +63,9 @@ final class SourceClusterVolumes {
                 if (!changed.isEmpty()) {
                     cluster.notices()
                             .announce(new Problem(
-                                    ExitCode.DONE, SourceClusterWarning.SOURCE_VOLUMES_RETAINED, listed(changed)));
+                                    ExitCode.DONE,
+                                    SourceClusterWarning.SOURCE_VOLUMES_RETAINED,
+                                    String.join(", ", changed)));
                 }
                 return Optional.empty();
             }
@@ -77,17 +78,12 @@ final class SourceClusterVolumes {
                         problem,
                         ExitCode.INCOMPLETE,
                         SourceClusterWarning.SOURCE_VOLUMES_REFUSED,
-                        listed(volumes),
+                        String.join(", ", volumes),
                         problem));
             }
             cluster.notices().detail(problem);
         }
-        cluster.notices().warn(SourceClusterWarning.SOURCE_VOLUMES_UNKNOWN, listed(volumes));
+        cluster.notices().warn(SourceClusterWarning.SOURCE_VOLUMES_UNKNOWN, String.join(", ", volumes));
         return Optional.empty();
-    }
-
-    private static String listed(List<String> names) {
-        return String.join(", ", names.subList(0, Math.min(names.size(), MAX_LISTED)))
-                + (names.size() > MAX_LISTED ? " …" : "");
     }
 }
