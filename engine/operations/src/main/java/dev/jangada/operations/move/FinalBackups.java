@@ -59,7 +59,10 @@ record FinalBackups(MoveState state, MoveListener listener) {
                 }
                 try (CreateBackup backup =
                         CreateBackup.plan(cluster.withAllNamespaces(), request, Optional.of(repository))) {
-                    backup.run(listener.backup()).volumes().ifPresent(this::requireMovedVolumes);
+                    CreateBackup.Result result = backup.run(listener.backup());
+                    // A recovery does not take a partial backup for the latest one.
+                    MoveBackup.requireAllObjects(result);
+                    result.volumes().ifPresent(this::requireMovedVolumes);
                     return Optional.empty();
                 }
             });

@@ -259,7 +259,9 @@ public final class Move implements AutoCloseable {
     public boolean carriesData(Return way) {
         return canCarryData()
                 && !way.discards()
-                && (!way.isTargetDown() || state.journal().carried().isPresent());
+                && (!way.isTargetDown()
+                        || sides().isOneCluster()
+                        || state.journal().carried().isPresent());
     }
 
     /**

@@ -43,12 +43,17 @@ record MoveBackup(Backup backup, Map<ObjectKey, StoredData> volumes) implements 
         try (CreateBackup backup = CreateBackup.plan(cluster, request, Optional.of(() -> repository))) {
             result = backup.run(listener);
         }
-        result.created().manifest().gaps().stream().findFirst().ifPresent(gap -> {
-            throw new Problem(ExitCode.FAILED, MoveMessage.MOVE_NOT_READ, gap.name(), gap.problem());
-        });
+        requireAllObjects(result);
         var volumes = new HashMap<ObjectKey, StoredData>();
         result.volumes().ifPresent(run -> pvcs.forEach(pvc -> volumes.put(pvc, files(run, pvc))));
         return new MoveBackup(result.created().backup(), volumes);
+    }
+
+    /** @throws Problem if a kind is missing */
+    static void requireAllObjects(CreateBackup.Result result) {
+        result.created().manifest().gaps().stream().findFirst().ifPresent(gap -> {
+            throw new Problem(ExitCode.FAILED, MoveMessage.MOVE_NOT_READ, gap.name(), gap.problem());
+        });
     }
 
     SourceName source() {
