@@ -3,13 +3,18 @@ package dev.jangada.cli.volumes.exec;
 import dev.jangada.cli.terminal.Output;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
+import org.apache.commons.io.output.WriterOutputStream;
 
 /** Shows the output of a program on a terminal, which could interpret the bytes of a row as commands. */
-final class ProgramOutput extends OutputStream {
+final class ProgramOutput extends Writer {
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\n\t]]");
 
@@ -21,18 +26,31 @@ final class ProgramOutput extends OutputStream {
 
     /** One of the standard streams. A file or a pipe gets the bytes as they are. */
     static OutputStream of(FileDescriptor stream, boolean isTerminal, PrintWriter text) {
-        return isTerminal ? new ProgramOutput(text) : new Output(new FileOutputStream(stream));
+        try {
+            return isTerminal
+                    ? WriterOutputStream.builder()
+                            .setWriter(new ProgramOutput(text))
+                            .setCharsetDecoder(
+                                    StandardCharsets.UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE))
+                            .setWriteImmediately(true)
+                            .get()
+                    : new Output(new FileOutputStream(stream));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
-    public void write(int single) {
-        write(new byte[] {(byte) single}, 0, 1);
+    public void write(char[] text, int offset, int length) {
+        terminal.print(CONTROL.matcher(new String(text, offset, length)).replaceAll("\uFFFD"));
+        flush();
     }
 
     @Override
-    public void write(byte[] bytes, int offset, int length) {
-        terminal.print(CONTROL.matcher(new String(bytes, offset, length, StandardCharsets.UTF_8))
-                .replaceAll("\uFFFD"));
+    public void flush() {
         terminal.flush();
     }
+
+    @Override
+    public void close() {}
 }
