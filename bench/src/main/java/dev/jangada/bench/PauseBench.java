@@ -158,7 +158,7 @@ record PauseBench(ConnectedHost host, Repository repository) {
     private void measure(String title, String fill, int megabytes) {
         sh("rm -rf %s; mkdir -p %1$s/changing; cd %1$s; %s; sync -f .".formatted(VOLUME, fill));
         HostDirectory directory = HostDirectory.of(host, VOLUME);
-        try (SnapshotWriter writer = repository.write(Optional.empty())) {
+        try (SnapshotWriter writer = repository.write()) {
             var capture = new TreeCapture(writer, SETTLED);
             CapturedTree live = capture.directory(directory, "data", Optional.empty());
             writer.flush();

@@ -60,7 +60,7 @@ public final class RepositoryOnce {
     }
 
     private static void write(Repository repository, Tree tree) throws IOException {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             tree.into(writer.root());
             writer.finish(RepositoryOnce::snapshot);
         }

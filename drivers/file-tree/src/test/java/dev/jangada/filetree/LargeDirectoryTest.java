@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +45,7 @@ final class LargeDirectoryTest {
         try (Repository repository = Repository.init(
                                 new LocalBackend(directory.resolve("repository")), new char[] {'a'}, options)
                         .repository();
-                SnapshotWriter writer = repository.write(Optional.empty())) {
+                SnapshotWriter writer = repository.write()) {
             TreeEncoder.Encoded encoded = encoder.finish();
             Node root = Node.directory("data", NodeAttributes.of(0755, Instant.EPOCH), writer.saveTree(encoded));
             writer.root().entry(root);

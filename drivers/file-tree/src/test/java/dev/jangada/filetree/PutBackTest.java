@@ -11,7 +11,6 @@ import dev.jangada.repository.write.SnapshotWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,7 +46,7 @@ final class PutBackTest {
     }
 
     private PutBack saved(PutBack request, HostDirectory target) {
-        try (SnapshotWriter writer = lab.repository.write(Optional.empty())) {
+        try (SnapshotWriter writer = lab.repository.write()) {
             Node root = request.save(target, writer, "data").root();
             writer.root().entry(root);
             var _ = writer.finish(TreeLab::snapshot);

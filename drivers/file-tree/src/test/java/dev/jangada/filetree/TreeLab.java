@@ -209,7 +209,7 @@ final class TreeLab implements AutoCloseable {
     }
 
     Backup backup(Transfer transfer, Function<TreeCapture, CapturedTree> work) {
-        try (SnapshotWriter writer = repository.write(Optional.empty())) {
+        try (SnapshotWriter writer = repository.write()) {
             CapturedTree result = work.apply(new TreeCapture(writer, transfer));
             writer.root().entry(result.node());
             WrittenSnapshot snapshot = writer.finish(TreeLab::snapshot);

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +50,7 @@ final class TreeSearchTest {
         try (Repository repository = Repository.init(
                                 new LocalBackend(folder.resolve("repository")), "for tests".toCharArray(), options)
                         .repository();
-                SnapshotWriter writer = repository.write(Optional.empty())) {
+                SnapshotWriter writer = repository.write()) {
             NodeAttributes attributes = NodeAttributes.of(0644, Instant.EPOCH);
             var nodes = new TreeEncoder();
             IntStream.range(0, files)

@@ -564,18 +564,17 @@ public final class Repository implements AutoCloseable {
     /**
      * Starts writing a snapshot. Several writers can work at the same time. Data in packs that are missing or known to be corrupt is stored again.
      *
-     * @param parentTree the root of an older snapshot, whose unchanged files need not be read again
      * @throws Problem if another client holds an exclusive lock
      */
-    public SnapshotWriter write(Optional<Id> parentTree) {
+    public SnapshotWriter write() {
         requireSame();
-        return writers.start(parentTree, options.writing(), locks().lockShared(), true);
+        return writers.start(options.writing(), locks().lockShared(), true);
     }
 
     /** Starts writing a snapshot as {@link #write}, with buffers of about 20 MB at most, for a process with a small heap. It does not look for missing packs, so it is for data that is always new. */
     public SnapshotWriter writeWithSmallBuffers() {
         requireSame();
-        return writers.start(Optional.empty(), options.writing().withSmallBuffers(), locks().lockShared(), false);
+        return writers.start(options.writing().withSmallBuffers(), locks().lockShared(), false);
     }
 
     /**

@@ -14,7 +14,6 @@ import dev.jangada.repository.write.SnapshotWriter;
 import dev.jangada.repository.write.WriteSettings;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +46,10 @@ final class Writers {
     }
 
     /** @param lock closed with the writer, or if it cannot be started */
-    SnapshotWriter start(Optional<Id> parentTree, WriteSettings settings, RepositoryLock lock, boolean listsPacks) {
+    SnapshotWriter start(WriteSettings settings, RepositoryLock lock, boolean listsPacks) {
         try {
             // Read under the lock, so that nothing of it is pruned until the snapshot is there.
-            return writer(index(lock, listsPacks), parentTree, settings, lock, lock::close);
+            return writer(index(lock, listsPacks), settings, lock, lock::close);
         } catch (RuntimeException e) {
             lock.close();
             throw e;
@@ -59,7 +58,7 @@ final class Writers {
 
     /** @param held stays open */
     SnapshotWriter startUnder(RepositoryLock held, WriteSettings settings) {
-        return writer(indexUnder(held), Optional.empty(), settings, held, () -> {});
+        return writer(indexUnder(held), settings, held, () -> {});
     }
 
     /** Nothing is pruned while a lock is held, and a writer whose lock was lost stores no snapshot. So the index stays valid. */
@@ -75,8 +74,7 @@ final class Writers {
         return fresh;
     }
 
-    private SnapshotWriter writer(
-            MasterIndex known, Optional<Id> parentTree, WriteSettings settings, RepositoryLock lock, Runnable release) {
+    private SnapshotWriter writer(MasterIndex known, WriteSettings settings, RepositoryLock lock, Runnable release) {
         return new SnapshotWriter(
                 filesUnder(lock),
                 known,
@@ -84,8 +82,7 @@ final class Writers {
                 new BlobReader(files.backend(), files.key(), known),
                 lock,
                 release,
-                settings,
-                parentTree);
+                settings);
     }
 
     /** The files for a writer. Its snapshots are recorded when the lock is released. */

@@ -28,7 +28,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -83,14 +82,12 @@ class ArchiveClassesTest {
         List<String> packs = objects("data");
         archive.transition(packs, storageClass, access);
 
-        WrittenSnapshot fresh = save(1, Optional.of(old.snapshot().tree()));
+        WrittenSnapshot fresh = save(1);
 
         // A restored copy expires.
         archive.transition(packs, storageClass, Access.ARCHIVED);
         assertReadable(fresh.snapshot().tree(), 1);
-        assertThat(dataPacks(save(1, Optional.empty())))
-                .as("stored again only once")
-                .hasSize(2);
+        assertThat(dataPacks(save(1))).as("stored again only once").hasSize(2);
     }
 
     @Test
@@ -117,7 +114,7 @@ class ArchiveClassesTest {
         var _ = first();
         archive.transition(objects("data"), storageClass, Access.READABLE);
 
-        assertThat(dataPacks(save(1, Optional.empty()))).hasSize(1);
+        assertThat(dataPacks(save(1))).hasSize(1);
         assertThat(check().archived().packs()).isEmpty();
     }
 
@@ -125,8 +122,7 @@ class ArchiveClassesTest {
     void aCopyStoresNewSnapshotsAgainButNotTheArchivedOnes() throws IOException {
         init().close();
         try (Repository source = Play.init(folder.resolve("source"))) {
-            Id old = Play.save(source, Scenario.tree(folder, 1), Optional.empty())
-                    .id();
+            Id old = Play.save(source, Scenario.tree(folder, 1)).id();
             var _ = copy(source, old);
             archive.transition(objects("data"), "GLACIER", Access.ARCHIVED);
             List<String> before = objects("data");
@@ -134,7 +130,7 @@ class ArchiveClassesTest {
             assertThat(copy(source, old)).extracting(CopiedSnapshot::existed).containsExactly(true);
             assertThat(objects("data")).isEqualTo(before);
 
-            WrittenSnapshot changed = Play.save(source, Scenario.tree(folder, 2), Optional.empty());
+            WrittenSnapshot changed = Play.save(source, Scenario.tree(folder, 2));
             assertThat(copy(source, old, changed.id()))
                     .filteredOn(CopiedSnapshot::existed)
                     .extracting(CopiedSnapshot::source)
@@ -142,7 +138,7 @@ class ArchiveClassesTest {
             assertReadable(changed.snapshot().tree(), 2);
 
             archive.transition(objects("data"), "GLACIER", Access.ARCHIVED);
-            WrittenSnapshot same = Play.save(source, folder.resolve("tree"), Optional.empty());
+            WrittenSnapshot same = Play.save(source, folder.resolve("tree"));
             var _ = copy(source, same.id());
             assertReadable(same.snapshot().tree(), 2);
         }
@@ -151,7 +147,7 @@ class ArchiveClassesTest {
     @Test
     void aPruneKeepsAPartlyNeededArchivedPack() throws IOException {
         WrittenSnapshot old = first();
-        WrittenSnapshot kept = save(2, Optional.empty());
+        WrittenSnapshot kept = save(2);
         List<String> packs = dataPacks(old);
         archive.transition(packs, "GLACIER", Access.ARCHIVED);
 
@@ -172,7 +168,7 @@ class ArchiveClassesTest {
         WrittenSnapshot old = first();
         List<String> archived = dataPacks(old);
         archive.transition(archived, "GLACIER", Access.ARCHIVED);
-        var _ = save(1, Optional.empty());
+        var _ = save(1);
         archive.transition(archived, storageClass, Access.ARCHIVED);
         if (isRecorded) {
             try (Repository repository = open()) {
@@ -208,7 +204,7 @@ class ArchiveClassesTest {
         archive.transition(objects("index"), "GLACIER", Access.ARCHIVED);
 
         assertReadable(old.snapshot().tree(), 1);
-        assertReadable(save(2, Optional.empty()).snapshot().tree(), 2);
+        assertReadable(save(2).snapshot().tree(), 2);
     }
 
     @Test
@@ -218,7 +214,7 @@ class ArchiveClassesTest {
         archive.transition(index, "GLACIER", Access.ARCHIVED);
         archive.transition(objects("data"), "GLACIER", Access.ARCHIVED);
 
-        assertReadable(save(2, Optional.empty()).snapshot().tree(), 2);
+        assertReadable(save(2).snapshot().tree(), 2);
         CheckReport report = check();
         assertThat(report.findings()).as("nothing is damaged").isEmpty();
         assertThat(report.archived().snapshots()).containsExactly(old.id());
@@ -246,7 +242,7 @@ class ArchiveClassesTest {
 
     private WrittenSnapshot first() throws IOException {
         try (Repository repository = init()) {
-            return Play.save(repository, tree(1), Optional.empty());
+            return Play.save(repository, tree(1));
         }
     }
 
@@ -256,9 +252,9 @@ class ArchiveClassesTest {
         return Files.exists(parent) ? parent.resolve("tree") : Scenario.tree(parent, seed);
     }
 
-    private WrittenSnapshot save(int seed, Optional<Id> parent) throws IOException {
+    private WrittenSnapshot save(int seed) throws IOException {
         try (Repository repository = open()) {
-            return Play.save(repository, tree(seed), parent);
+            return Play.save(repository, tree(seed));
         }
     }
 

@@ -34,7 +34,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -86,7 +85,7 @@ class BadSectorTest {
                 Repository first = Repository.init(connect.apply(line.endpoint()), Play.passphrase(), Play.options())
                         .repository()) {
             Supplier<Backend> storage = () -> connect.apply(line.endpoint());
-            WrittenSnapshot old = Play.save(first, Scenario.tree(folder, 1), Optional.empty());
+            WrittenSnapshot old = Play.save(first, Scenario.tree(folder, 1));
             Id pack = dataPack(first, old);
             Predicate<String> isPack = path -> path.endsWith(pack.toString());
 
@@ -127,7 +126,7 @@ class BadSectorTest {
         WrittenSnapshot old;
         Id pack;
         try (Repository repository = Play.init(directory)) {
-            old = Play.save(repository, Scenario.tree(folder, 1), Optional.empty());
+            old = Play.save(repository, Scenario.tree(folder, 1));
             pack = dataPack(repository, old);
         }
         makeUnreadable(
@@ -158,7 +157,7 @@ class BadSectorTest {
     void aTimeoutIsNoDamage() throws IOException {
         Path directory = folder.resolve("repository");
         try (Repository repository = Play.init(directory)) {
-            var _ = Play.save(repository, Scenario.tree(folder, 1), Optional.empty());
+            var _ = Play.save(repository, Scenario.tree(folder, 1));
         }
         try (Repository repository = open(new FaultyBackend(new LocalBackend(directory), (what, handle) -> {
             if (what.equals("load") && handle.kind() == FileKind.PACK) {
@@ -176,7 +175,7 @@ class BadSectorTest {
         Path oldTree = Scenario.tree(folder.resolve("old"), 1);
         WrittenSnapshot old;
         try (Repository repository = Play.init(directory)) {
-            old = Play.save(repository, oldTree, Optional.empty());
+            old = Play.save(repository, oldTree);
         }
         try (var files = Files.list(directory.resolve("index"))) {
             Path index = files.findFirst().orElseThrow();
@@ -191,7 +190,7 @@ class BadSectorTest {
         try (Repository repository = Play.open(directory)) {
             assertReadable(repository, old, oldTree);
             Path tree = Scenario.tree(folder, 2);
-            assertReadable(repository, Play.save(repository, tree, Optional.empty()), tree);
+            assertReadable(repository, Play.save(repository, tree), tree);
         }
         try (Repository repository = Play.open(directory)) {
             assertThat(repository.repairIndex(false).damagedIndexFiles()).hasSize(1);
@@ -218,7 +217,7 @@ class BadSectorTest {
         Path volumes = directory.resolve(Handle.OWN_KEY_DIRECTORY);
         try (Repository repository = Play.init(directory)) {
             var _ = repository.nestedRepository().access();
-            var _ = Play.save(repository.createNested(), Scenario.tree(folder, 1), Optional.empty());
+            var _ = Play.save(repository.createNested(), Scenario.tree(folder, 1));
         }
         makeUnreadable(volumes.resolve("config"));
         try (var keys = Files.list(volumes.resolve("keys"))) {
@@ -241,7 +240,7 @@ class BadSectorTest {
         }
         Files.move(volumes, folder.resolve("aside"));
         try (Repository unrelated = Play.init(folder.resolve("unrelated"))) {
-            var _ = Play.save(unrelated, Scenario.tree(folder, 1), Optional.empty());
+            var _ = Play.save(unrelated, Scenario.tree(folder, 1));
         }
         byte[] config = Files.readAllBytes(
                 Files.move(folder.resolve("unrelated"), volumes).resolve("config"));

@@ -86,7 +86,7 @@ class CopyTest {
     @Test
     void aPackThatIsLostTogetherWithItsIndexIsStoredAgain() throws IOException {
         try (Repository from = Play.init(here)) {
-            WrittenSnapshot written = Play.save(from, tree, Optional.empty());
+            WrittenSnapshot written = Play.save(from, tree);
             try (Repository to = Play.init(there)) {
                 copy(from, to, List.of(written.id()));
             }
@@ -128,11 +128,10 @@ class CopyTest {
                 Repository to = Play.init(there)) {
             assertThat(from.configuration().polynomial())
                     .isNotEqualTo(to.configuration().polynomial());
-            WrittenSnapshot first = Play.save(from, tree, Optional.empty());
+            WrittenSnapshot first = Play.save(from, tree);
             Map<String, String> firstContents = FileTree.contents(tree);
             Files.write(tree.resolve("more"), FileTree.noise(new Random(3), 1_500_000));
-            WrittenSnapshot second =
-                    Play.save(from, tree, Optional.of(first.snapshot().tree()));
+            WrittenSnapshot second = Play.save(from, tree);
             CopyResult result = copy(from, to, List.of(second.id(), first.id()));
             assertThat(result.snapshots().stream().map(CopiedSnapshot::source))
                     .containsExactly(first.id(), second.id());
@@ -207,7 +206,7 @@ class CopyTest {
     @Test
     void aRepositoryThatCutsLikeAnotherUsesWhatWasCopied() throws IOException {
         try (Repository from = Play.init(here)) {
-            WrittenSnapshot written = Play.save(from, tree, Optional.empty());
+            WrittenSnapshot written = Play.save(from, tree);
             try (Repository to = Repository.init(
                             new LocalBackend(there),
                             Play.passphrase(),
@@ -217,7 +216,7 @@ class CopyTest {
                 assertThat(to.configuration().id())
                         .isNotEqualTo(from.configuration().id());
                 copy(from, to, List.of(written.id()));
-                assertThat(Play.save(to, tree, Optional.empty()).newBytes())
+                assertThat(Play.save(to, tree).newBytes())
                         .as("only trees, as their times of access are new")
                         .isLessThan(100_000);
             }
@@ -232,7 +231,7 @@ class CopyTest {
             for (int i = 0; i < 30; i++) {
                 Files.write(tree.resolve("noise" + i), FileTree.noise(new Random(i), 120_000));
             }
-            WrittenSnapshot written = Play.save(from, tree, Optional.empty());
+            WrittenSnapshot written = Play.save(from, tree);
             Play.init(there).close();
             var saves = new AtomicInteger();
             var breaking = new FaultyBackend(new LocalBackend(there), (what, handle) -> {
@@ -259,7 +258,7 @@ class CopyTest {
     @Test
     void aSnapshotThatOnlyAStaleListingShowsIsCopiedAgain() throws IOException {
         try (Repository from = Play.init(here)) {
-            List<Id> snapshots = List.of(Play.save(from, tree, Optional.empty()).id());
+            List<Id> snapshots = List.of(Play.save(from, tree).id());
             Id first;
             try (Repository to = Play.init(there)) {
                 first = copy(from, to, snapshots).snapshots().getFirst().copy();
@@ -282,7 +281,7 @@ class CopyTest {
         try (Repository from = Play.init(here);
                 Repository to = Play.init(there)) {
             Files.write(tree.resolve("noise"), FileTree.noise(new Random(8), 400_000));
-            WrittenSnapshot written = Play.save(from, tree, Optional.empty());
+            WrittenSnapshot written = Play.save(from, tree);
             try (var packs = Files.walk(here.resolve("data"))) {
                 Path largest = packs.filter(Files::isRegularFile)
                         .max(java.util.Comparator.comparingLong(

@@ -21,7 +21,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,7 +56,7 @@ class CrashTest {
         Files.copy(tree.resolve("noise"), older.resolve("noise"));
         try (Repository repository = Repository.init(new LocalBackend(place), Play.passphrase(), options())
                 .repository()) {
-            saved = Play.save(repository, older, Optional.empty()).id();
+            saved = Play.save(repository, older).id();
         }
     }
 
@@ -79,7 +78,7 @@ class CrashTest {
 
     @Test
     void aWriterThatDiesAtAnyStep() throws IOException {
-        dieAtEveryStep(6, (repository, step) -> Play.save(repository, tree, Optional.empty()));
+        dieAtEveryStep(6, (repository, step) -> Play.save(repository, tree));
     }
 
     @Test
@@ -123,7 +122,7 @@ class CrashTest {
 
     private void leaveSomethingToPrune() throws IOException {
         try (Repository repository = Repository.open(new LocalBackend(place), Play.passphrase(), options())) {
-            Play.save(repository, tree, Optional.empty());
+            Play.save(repository, tree);
             repository.forget(List.of(saved));
         }
         try (Repository repository = Play.open(place)) {
@@ -193,7 +192,7 @@ class CrashTest {
             });
             try (Repository repository = Repository.open(filling, Play.passphrase(), options())) {
                 assertThatThrownBy(() -> {
-                            Play.save(repository, tree, Optional.empty());
+                            Play.save(repository, tree);
                             throw new IllegalStateException("it was not so much");
                         })
                         .as("step %d", step)

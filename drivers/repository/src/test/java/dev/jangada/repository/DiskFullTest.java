@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,7 +56,7 @@ class DiskFullTest {
         }
         try (Repository repository = Repository.init(new LocalBackend(place), Play.passphrase(), options())
                 .repository()) {
-            saved = Play.save(repository, tree, Optional.empty()).id();
+            saved = Play.save(repository, tree).id();
         }
     }
 
@@ -100,11 +99,11 @@ class DiskFullTest {
         Files.write(large.resolve("noise"), FileTree.noise(new Random(99), ROOM));
         Files.write(tree.resolve("more"), FileTree.noise(new Random(98), 200_000));
         try (Repository repository = open()) {
-            assertThatThrownBy(() -> Play.save(repository.createNested(), large, Optional.empty()))
+            assertThatThrownBy(() -> Play.save(repository.createNested(), large))
                     .isInstanceOfSatisfying(
                             Problem.class, problem -> assertThat(problem.code()).isEqualTo("nested-disk-full"));
 
-            saved = Play.save(repository, tree, Optional.empty()).id();
+            saved = Play.save(repository, tree).id();
         }
         mustBeSound("after the nested repository was full");
     }
@@ -115,7 +114,7 @@ class DiskFullTest {
         Files.write(large.resolve("noise"), FileTree.noise(new Random(99), (int)
                 (Files.getFileStore(place).getUsableSpace() * 6 / 10)));
         try (Repository repository = open()) {
-            Play.save(repository.createNested(), large, Optional.empty());
+            Play.save(repository.createNested(), large);
 
             assertThatThrownBy(
                             () -> repository.nestedRepository().keyMigration().plan())
@@ -136,12 +135,12 @@ class DiskFullTest {
             }
             // From no room at all to enough.
             leave(random.nextInt(round % 3 == 0 ? 60_000 : 1_300_000));
-            full += fills(repository -> Play.save(repository, tree, Optional.empty()), as);
+            full += fills(repository -> Play.save(repository, tree), as);
             leaveMuch();
             mustBeSound(as);
             WrittenSnapshot written;
             try (Repository repository = open()) {
-                written = Play.save(repository, tree, Optional.empty());
+                written = Play.save(repository, tree);
                 repository.forget(List.of(saved));
                 saved = written.id();
             }
@@ -207,7 +206,7 @@ class DiskFullTest {
             Files.write(tree.resolve("noise" + i), FileTree.noise(new Random(seed + i), 100_000));
         }
         try (Repository repository = open()) {
-            return Play.save(repository, tree, Optional.empty()).id();
+            return Play.save(repository, tree).id();
         }
     }
 

@@ -120,7 +120,7 @@ class ErrorMessagesTest {
                 Repository here = Play.open(directory)) {
             lock.ensureHeld();
             says(
-                    () -> here.write(Optional.empty()),
+                    () -> here.write(),
                     "DIR is in use by ana@elsewhere (PID 7), whose clock is 90 minutes ahead of this machine's: wait"
                             + " until it has finished, and synchronize the clocks.",
                     "DIR está em uso por ana@elsewhere (PID 7), cujo relógio está 90 minutos adiantado em relação a"
@@ -209,7 +209,7 @@ class ErrorMessagesTest {
         WrittenSnapshot written;
         byte[] content = FileTree.noise(new Random(1), 1000);
         try (Repository repository = Play.init(directory);
-                var writer = repository.write(Optional.empty())) {
+                var writer = repository.write()) {
             writer.root().file("f", NodeAttributes.of(0600, Instant.EPOCH), content);
             written = writer.finish(Play.snapshot("x"));
         }

@@ -33,7 +33,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -75,7 +74,7 @@ class KeyMigrationTest {
     }
 
     private Id store(Repository volumes, int seed) {
-        try (var writer = volumes.write(Optional.empty())) {
+        try (var writer = volumes.write()) {
             writer.root().file("file", PLAIN, content(seed));
             Id id = writer.finish(Play.snapshot("x")).id();
             stored.put(id, seed);
@@ -184,7 +183,7 @@ class KeyMigrationTest {
 
             try (Repository job = Repository.openNested(
                             new LocalBackend(place), outer.nestedRepository().access(), Play.options());
-                    var writer = job.write(Optional.empty())) {
+                    var writer = job.write()) {
                 writer.root().file("file", PLAIN, content(1));
                 WrittenSnapshot again = writer.finish(Play.snapshot("x"));
                 assertThat(again.newBytes()).isZero();

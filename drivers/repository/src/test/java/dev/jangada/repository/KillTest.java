@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,7 +73,7 @@ class KillTest {
         }
         try (Repository repository = Repository.init(new LocalBackend(place), Play.passphrase(), options())
                 .repository()) {
-            saved = Play.save(repository, older, Optional.empty()).id();
+            saved = Play.save(repository, older).id();
         }
     }
 
@@ -173,7 +172,7 @@ class KillTest {
 
     private WrittenSnapshot save() throws IOException {
         try (Repository repository = open()) {
-            return Play.save(repository, tree, Optional.empty());
+            return Play.save(repository, tree);
         }
     }
 

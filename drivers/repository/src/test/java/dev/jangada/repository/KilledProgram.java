@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** A program that a test kills while it works: many small packs, so that there are many moments. */
 final class KilledProgram {
@@ -29,7 +28,7 @@ final class KilledProgram {
         try (Repository repository = Repository.open(backend, Play.passphrase(), options)) {
             System.out.println("open");
             if (arguments[0].equals("write")) {
-                try (var writer = repository.write(Optional.empty())) {
+                try (var writer = repository.write()) {
                     FileTree.write(Path.of(arguments[2]), writer.root());
                     writer.finish(Play.snapshot("killed"));
                 }

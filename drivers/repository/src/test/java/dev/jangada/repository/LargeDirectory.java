@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.Optional;
 
 /** A program that writes a directory of 150 000 names, whose tree has 50 MB of JSON, finds one in it, and counts them. */
 final class LargeDirectory {
@@ -24,7 +23,7 @@ final class LargeDirectory {
         var attributes = NodeAttributes.of(0600, Instant.EPOCH);
         byte[] content = "the same".getBytes(StandardCharsets.UTF_8);
         try (Repository repository = Play.init(Path.of(arguments[0]).resolve("large"))) {
-            try (var writer = repository.write(Optional.empty())) {
+            try (var writer = repository.write()) {
                 try (var below = writer.root().directory("d", attributes)) {
                     for (int i = 0; i < NAMES; i++) {
                         below.file(name(i), attributes, content);

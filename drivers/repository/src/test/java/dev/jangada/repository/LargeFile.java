@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** A program that writes and reads 300 MB of noise and of nothing, in turns. */
@@ -25,7 +24,7 @@ final class LargeFile {
     public static void main(String[] arguments) throws IOException {
         try (Repository repository = Play.init(Path.of(arguments[0]).resolve("large"))) {
             var attributes = NodeAttributes.of(0600, Instant.EPOCH);
-            try (var writer = repository.write(Optional.empty())) {
+            try (var writer = repository.write()) {
                 writer.root().file("large", attributes, new Noise());
                 writer.finish(Play.snapshot("large"));
             }

@@ -21,7 +21,6 @@ import dev.jangada.repository.write.WrittenSnapshot;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,7 +60,7 @@ class LongLivedRepositoryTest {
     }
 
     private static WrittenSnapshot write(Repository repository, int seed) {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             writer.root().file("same", PLAIN, FileTree.noise(new Random(0), 5_000));
             writer.root().file("f", PLAIN, FileTree.noise(new Random(seed), 50_000));
             return writer.finish(Play.snapshot("s" + seed));

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 
 /**
@@ -69,7 +68,7 @@ final class ManyNights {
     }
 
     private WrittenSnapshot store(Repository repository, int night) {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             var tree = new TreeEncoder();
             for (int first = 0; first < changedIn.length; first += PIECES) {
                 var ids = new ArrayList<Id>();

@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +46,7 @@ class NestingTest {
     }
 
     private static WrittenSnapshot write(Repository repository) {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             writer.root().file("file", NodeAttributes.of(0600, Instant.EPOCH), new byte[] {1, 2, 3});
             return writer.finish(Play.snapshot("x"));
         }
@@ -99,7 +98,7 @@ class NestingTest {
             outer.keys().remove(outer.keys().add(OTHER).brief());
             assertThatThrownBy(outer::createNested).satisfies(hasProblem(RepositoryMessage.S3_DENIED, "volumes"));
 
-            try (var writer = outer.write(Optional.empty())) {
+            try (var writer = outer.write()) {
                 writer.finish(Play.snapshot(Repository.VOLUME_RUN_TAG));
             }
             assertThatThrownBy(outer::nested).satisfies(hasProblem(RepositoryMessage.S3_DENIED, "volumes"));

@@ -28,7 +28,6 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,7 +55,7 @@ class OwnKeyTest {
     }
 
     private static WrittenSnapshot write(Repository repository) {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             writer.root().file("file", NodeAttributes.of(0600, Instant.EPOCH), CONTENT);
             return writer.finish(Play.snapshot("x"));
         }
@@ -214,7 +213,7 @@ class OwnKeyTest {
     @Test
     void aVolumeRepositoryWithoutBackupsNeedsNoneUnlessOneIsRunning() {
         try (Repository outer = Play.init(place())) {
-            try (var _ = outer.createNested().write(Optional.empty())) {
+            try (var _ = outer.createNested().write()) {
                 assertThatThrownBy(outer.nestedRepository()::access)
                         .isInstanceOfSatisfying(
                                 Problem.class,

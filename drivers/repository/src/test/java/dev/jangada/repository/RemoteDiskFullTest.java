@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -81,10 +80,10 @@ class RemoteDiskFullTest {
 
     /** Backs up twice, and fails to back up a third time; returns the failure. */
     private Throwable fill(Repository repository) throws IOException {
-        Play.save(repository, Scenario.tree(folder, 1), Optional.empty());
-        Play.save(repository, Scenario.tree(folder, 2), Optional.empty());
+        Play.save(repository, Scenario.tree(folder, 1));
+        Play.save(repository, Scenario.tree(folder, 2));
         leave(200_000);
-        return catchThrowable(() -> Play.save(repository, Scenario.tree(folder, 3), Optional.empty()));
+        return catchThrowable(() -> Play.save(repository, Scenario.tree(folder, 3)));
     }
 
     private void mustBeIntact(int snapshots) throws IOException {
@@ -113,7 +112,7 @@ class RemoteDiskFullTest {
                     .isGreaterThan(100_000);
 
             leave(1 << 20);
-            assertThatThrownBy(() -> Play.save(repository.createNested(), Scenario.tree(folder, 4), Optional.empty()))
+            assertThatThrownBy(() -> Play.save(repository.createNested(), Scenario.tree(folder, 4)))
                     .satisfies(problem("nested-disk-full"));
         }
         mustBeIntact(1);

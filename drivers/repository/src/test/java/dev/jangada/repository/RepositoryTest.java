@@ -26,7 +26,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -116,41 +115,9 @@ class RepositoryTest {
     }
 
     @Test
-    void whatDidNotChangeNeedNotBeReadAgain() {
-        byte[] text = "unchanged".getBytes(StandardCharsets.UTF_8);
-        NodeAttributes then = NodeAttributes.of(0600, Instant.parse("2026-01-01T00:00:00Z"));
-        NodeAttributes now = NodeAttributes.of(0600, Instant.parse("2026-01-02T00:00:00Z"));
-        try (Repository repository = Play.init(directory)) {
-            WrittenSnapshot first;
-            try (var writer = repository.write(Optional.empty())) {
-                try (var below = writer.root().directory("d", PLAIN)) {
-                    below.file("f", then, text);
-                }
-                first = writer.finish(Play.snapshot("x"));
-            }
-            Id root = first.snapshot().tree();
-            try (var writer = repository.write(Optional.of(root))) {
-                try (var below = writer.root().directory("d", PLAIN)) {
-                    assertThat(below.unchangedFile("f", now, text.length)).isFalse();
-                    assertThat(below.unchangedFile("f", then, 1)).isFalse();
-                    assertThat(below.unchangedFile("g", then, text.length)).isFalse();
-                    assertThat(below.unchangedFile("f", then, text.length)).isTrue();
-                    assertThat(below.file("g", PLAIN, text)).isEqualTo(Id.of(text));
-                }
-                WrittenSnapshot second = writer.finish(Play.snapshot("y"));
-                assertThat(second.newBlobs()).as("two trees").isEqualTo(2);
-                repository.reloadIndex();
-                assertThat(repository.tree(second.snapshot().tree()).read("d/g"))
-                        .hasBinaryContent(text);
-            }
-            assertThat(repository.check(PackSelection.all()).isIntact()).isTrue();
-        }
-    }
-
-    @Test
     void aFileThatCannotBeReadIsNotInTheDirectory() throws IOException {
         try (Repository repository = Play.init(directory);
-                var writer = repository.write(Optional.empty())) {
+                var writer = repository.write()) {
             InputStream broken = new InputStream() {
                 @Override
                 public int read() throws IOException {
@@ -178,7 +145,7 @@ class RepositoryTest {
     @Test
     void twoEntriesOfOneNameEndTheWriting() {
         try (Repository repository = Play.init(directory);
-                var writer = repository.write(Optional.empty())) {
+                var writer = repository.write()) {
             writer.root().file("a", PLAIN, new byte[1]);
             writer.root().file("a", PLAIN, new byte[2]);
             assertThatThrownBy(() -> writer.finish(Play.snapshot("x"))).isInstanceOf(IllegalArgumentException.class);
@@ -195,7 +162,7 @@ class RepositoryTest {
         WrittenSnapshot written;
         try (Repository repository = Repository.init(new LocalBackend(place), Play.passphrase(), options)
                 .repository()) {
-            try (var writer = repository.write(Optional.empty())) {
+            try (var writer = repository.write()) {
                 writer.root().file("planted-name", PLAIN, secret);
                 written = writer.finish(Play.snapshot("planted-tag"));
             }
@@ -264,12 +231,12 @@ class RepositoryTest {
         Path small = Files.createDirectory(directory.resolve("small"));
         run("mount", "-t", "tmpfs", "-o", "size=4m", "tmpfs", small.toString());
         try (Repository repository = Play.init(small)) {
-            try (var writer = repository.write(Optional.empty())) {
+            try (var writer = repository.write()) {
                 writer.root().file("fits", PLAIN, new byte[1000]);
                 writer.finish(Play.snapshot("x"));
             }
             assertThatThrownBy(() -> {
-                        try (var writer = repository.write(Optional.empty())) {
+                        try (var writer = repository.write()) {
                             writer.root().file("not", PLAIN, FileTree.noise(new Random(1), 6_000_000));
                             writer.finish(Play.snapshot("y"));
                         }
@@ -279,7 +246,7 @@ class RepositoryTest {
             assertThat(repository.check(PackSelection.all()).isIntact()).isTrue();
             Restic.on(small, Play.PASSPHRASE).mustCheckClean();
             run("mount", "-o", "remount,ro", small.toString());
-            assertThatThrownBy(() -> repository.write(Optional.empty()))
+            assertThatThrownBy(() -> repository.write())
                     .isInstanceOf(Problem.class)
                     .hasMessageContaining("its file system is read-only");
             assertThat(repository.lockForReading()).isEmpty();

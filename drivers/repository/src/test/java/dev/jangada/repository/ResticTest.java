@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -56,10 +55,9 @@ class ResticTest {
     @Test
     void resticReadsWhatIsWrittenHere() throws IOException {
         try (Repository repository = Play.init(place)) {
-            WrittenSnapshot first = Play.save(repository, tree, Optional.empty());
+            WrittenSnapshot first = Play.save(repository, tree);
             Files.writeString(tree.resolve("new"), "new");
-            WrittenSnapshot second =
-                    Play.save(repository, tree, Optional.of(first.snapshot().tree()));
+            WrittenSnapshot second = Play.save(repository, tree);
             assertThat(second.newBytes()).isLessThan(first.newBytes() / 50);
             restic.mustCheckClean();
 
@@ -109,12 +107,12 @@ class ResticTest {
             assertThat(repository.check(PackSelection.all()).isIntact()).isTrue();
 
             // The same files are the same blobs: only trees are new, as their times of access are.
-            WrittenSnapshot ours = Play.save(repository, tree, Optional.empty());
+            WrittenSnapshot ours = Play.save(repository, tree);
             assertThat(ours.newBytes()).isLessThan(100_000);
             assertThat(ours.bytes()).isGreaterThan(1_000_000);
             // And the other way round.
             Files.write(tree.resolve("big"), FileTree.noise(new Random(5), 6_000_000));
-            Play.save(repository, tree, Optional.empty());
+            Play.save(repository, tree);
             assertThat(inTree("backup", ".", "--json")).contains("\"data_blobs\":0");
             restic.mustCheckClean();
             assertThat(repository.check(PackSelection.all()).isIntact()).isTrue();
@@ -154,9 +152,9 @@ class ResticTest {
                 Repository two = Play.open(place);
                 var pool = Executors.newVirtualThreadPerTaskExecutor()) {
             Process theirs = restic.start("backup", tree.toString());
-            Future<WrittenSnapshot> first = pool.submit(() -> Play.save(one, tree, Optional.empty()));
-            Future<WrittenSnapshot> second = pool.submit(() -> Play.save(two, other, Optional.empty()));
-            Future<WrittenSnapshot> third = pool.submit(() -> Play.save(one, other, Optional.empty()));
+            Future<WrittenSnapshot> first = pool.submit(() -> Play.save(one, tree));
+            Future<WrittenSnapshot> second = pool.submit(() -> Play.save(two, other));
+            Future<WrittenSnapshot> third = pool.submit(() -> Play.save(one, other));
             assertThat(Restic.await(theirs).exit()).isZero();
             for (Future<WrittenSnapshot> each : List.of(first, second, third)) {
                 each.get();
@@ -193,7 +191,7 @@ class ResticTest {
             assertThatThrownBy(() -> repository.forget(List.of()))
                     .isInstanceOf(Problem.class)
                     .hasMessageContaining("(PID " + theirs.pid() + ")");
-            Play.save(repository, tree, Optional.empty());
+            Play.save(repository, tree);
             theirs.getOutputStream().write('x');
             theirs.getOutputStream().close();
             assertThat(Restic.await(theirs).exit()).isZero();
@@ -285,11 +283,11 @@ class ResticTest {
     @Tag("release")
     void pruningByOneIsSoundForTheOther() throws IOException {
         try (Repository repository = Play.init(place)) {
-            WrittenSnapshot first = Play.save(repository, tree, Optional.empty());
+            WrittenSnapshot first = Play.save(repository, tree);
             Files.write(tree.resolve("more"), FileTree.noise(new Random(3), 3_000_000));
-            WrittenSnapshot second = Play.save(repository, tree, Optional.empty());
+            WrittenSnapshot second = Play.save(repository, tree);
             Files.delete(tree.resolve("more"));
-            WrittenSnapshot third = Play.save(repository, tree, Optional.empty());
+            WrittenSnapshot third = Play.save(repository, tree);
             repository.forget(List.of(second.id()));
             var result = repository.prune(new PruneOptions(0, 0), plan -> true).orElseThrow();
             assertThat(result.freedBytes()).isGreaterThan(2_900_000);
@@ -307,7 +305,7 @@ class ResticTest {
     @Tag("release")
     void oneFileIsReadByItsPath() {
         try (Repository repository = Play.init(place);
-                var writer = repository.write(Optional.empty())) {
+                var writer = repository.write()) {
             byte[] text = "a raft".getBytes(StandardCharsets.UTF_8);
             NodeAttributes plain = NodeAttributes.of(0644, Instant.EPOCH);
             try (var objects = writer.root().directory("objects", plain)) {

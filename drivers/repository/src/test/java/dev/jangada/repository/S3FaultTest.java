@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -120,10 +119,9 @@ class S3FaultTest {
         try (var line = FakeBadLine.before(gateway.endpoint(), inTurn);
                 Repository repository = Repository.open(
                         new S3Backend(bucket.location(line.endpoint())), Play.passphrase(), patient())) {
-            WrittenSnapshot first = Play.save(repository, tree, Optional.empty());
+            WrittenSnapshot first = Play.save(repository, tree);
             change(1);
-            WrittenSnapshot second =
-                    Play.save(repository, tree, Optional.of(first.snapshot().tree()));
+            WrittenSnapshot second = Play.save(repository, tree);
             repository.forget(List.of(first.id()));
             repository.prune(new PruneOptions(0, 50_000), plan -> true);
             Path read = Files.createDirectory(directory.resolve("read"));
@@ -167,7 +165,7 @@ class S3FaultTest {
             })) {
                 Backend backend = new S3Backend(bucket.location(line.endpoint()));
                 try (Repository repository = Repository.open(backend, Play.passphrase(), patient())) {
-                    WrittenSnapshot written = Play.save(repository, tree, Optional.empty());
+                    WrittenSnapshot written = Play.save(repository, tree);
                     whole++;
                     try (Repository other = Repository.open(direct(), Play.passphrase(), Play.options())) {
                         assertThat(other.snapshots().all()).as(as).containsKey(written.id());

@@ -27,7 +27,6 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -109,11 +108,10 @@ class S3RepositoryTest {
         var made = Repository.init(backend(bucket), Play.passphrase(), options);
         assertThat(made.atomic()).isTrue();
         try (Repository repository = made.repository()) {
-            WrittenSnapshot first = Play.save(repository, tree, Optional.empty());
+            WrittenSnapshot first = Play.save(repository, tree);
             restic.must("backup", tree.toString());
             Files.write(tree.resolve("more"), FileTree.noise(new Random(5), 1_000_000));
-            WrittenSnapshot second =
-                    Play.save(repository, tree, Optional.of(first.snapshot().tree()));
+            WrittenSnapshot second = Play.save(repository, tree);
             repository.forget(List.of(first.id()));
             PruneResult result = repository
                     .prune(new PruneOptions(0, 0), plan -> !plan.isEmpty())
@@ -137,7 +135,7 @@ class S3RepositoryTest {
             var bucket = new Bucket(secure, "raft", "r");
             try (Repository repository = Repository.init(backend(bucket), Play.passphrase(), Play.options())
                     .repository()) {
-                WrittenSnapshot written = Play.save(repository, tree, Optional.empty());
+                WrittenSnapshot written = Play.save(repository, tree);
                 bucket.restic().must("backup", tree.toString());
                 mustBeWhole(repository, bucket.restic(), written);
                 Path restored = directory.resolve("restored");
@@ -155,7 +153,7 @@ class S3RepositoryTest {
         WrittenSnapshot first;
         try (Repository repository = Repository.init(backend(bucket), Play.passphrase(), Play.options())
                 .repository()) {
-            first = Play.save(repository, tree, Optional.empty());
+            first = Play.save(repository, tree);
         }
         var retaining = new FaultyBackend(backend(bucket), (what, handle) -> {
             if (what.equals("remove")
@@ -166,7 +164,7 @@ class S3RepositoryTest {
         });
         try (Repository repository = Repository.open(retaining, Play.passphrase(), Play.options())) {
             Files.write(tree.resolve("more"), FileTree.noise(new Random(5), 1_000_000));
-            WrittenSnapshot second = Play.save(repository, tree, Optional.empty());
+            WrittenSnapshot second = Play.save(repository, tree);
             repository.forget(List.of(first.id()));
             PruneResult result = repository
                     .prune(new PruneOptions(0, 0), plan -> !plan.isEmpty())
@@ -200,9 +198,9 @@ class S3RepositoryTest {
         try (Repository repository =
                 Repository.init(retaining, Play.passphrase(), Play.options()).repository()) {
             Path more = Files.write(tree.resolve("more"), FileTree.noise(new Random(5), 1_000_000));
-            WrittenSnapshot first = Play.save(repository, tree, Optional.empty());
+            WrittenSnapshot first = Play.save(repository, tree);
             Files.write(more, FileTree.noise(new Random(6), 1_000_000));
-            second = Play.save(repository, tree, Optional.of(first.snapshot().tree()));
+            second = Play.save(repository, tree);
             repository.forget(List.of(first.id()));
             PruneResult result = repository
                     .prune(new PruneOptions(0, 0), plan -> !plan.repack().isEmpty())

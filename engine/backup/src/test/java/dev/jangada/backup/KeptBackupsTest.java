@@ -89,7 +89,7 @@ final class KeptBackupsTest extends OnShore {
         Backup backup = create();
         SnapshotTree tree = repository.tree(backup.tree());
         Written forged = new Written();
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             for (Node node : tree.root().nodes()) {
                 if (node.name().equals(BackupLayout.OBJECTS)) {
                     try (var objects = writer.root().directory(BackupLayout.OBJECTS, BackupLayout.directory())) {

@@ -55,7 +55,7 @@ class MisdatedBackupsTest {
     MisdatedBackupsTest() {}
 
     private Backup backup(Instant time) {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             writer.root().file("manifest.json", NodeAttributes.of(0600, time), new byte[] {'{', '}'});
             var written = writer.finish(tree -> new Snapshot(
                     time,

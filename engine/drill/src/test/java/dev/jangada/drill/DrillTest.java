@@ -587,7 +587,7 @@ final class DrillTest {
     /** What a wrong reuse of unchanged objects would store: a backup whose objects are those of an earlier one. */
     private static Backup withObjectsOf(Backup earlier, Backup backup) {
         Repository repository = lab.backups().repository();
-        try (SnapshotWriter writer = repository.write(Optional.empty())) {
+        try (SnapshotWriter writer = repository.write()) {
             for (Node node : repository.tree(backup.tree()).root().nodes()) {
                 boolean isObjects = node.name().equals(BackupLayout.OBJECTS);
                 writer.root()

@@ -236,7 +236,7 @@ public record BackupFixture(Path folder, String url, Optional<S3Gateway> bucketO
         try (Repository repository = open()) {
             Backup backup = new Backups(repository).list(Optional.empty()).getLast();
             Snapshot old = backup.snapshot();
-            try (var writer = repository.write(Optional.empty())) {
+            try (var writer = repository.write()) {
                 copyWithout(List.of(paths), repository.tree(old.tree()), old.tree(), "", writer.root());
                 var _ = writer.finish(tree -> new Snapshot(
                         old.time(),

@@ -335,7 +335,7 @@ class DrillCommandTest {
             Backup made = new Backups(repository).list(Optional.empty()).getFirst();
             Snapshot snapshot = made.snapshot();
             Backup old;
-            try (var writer = repository.write(Optional.empty())) {
+            try (var writer = repository.write()) {
                 var written = writer.finish(_ -> new Snapshot(
                         now.minus(Duration.ofDays(60)),
                         made.tree(),

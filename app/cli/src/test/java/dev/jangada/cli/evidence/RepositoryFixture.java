@@ -94,7 +94,7 @@ public record RepositoryFixture(Path folder) {
             List<String> paths) {
         Instant at = Instant.parse(time);
         try (Repository repository = open();
-                var writer = repository.write(Optional.empty())) {
+                var writer = repository.write()) {
             writer.root().file("kinds.json", NodeAttributes.of(0600, at), new byte[] {'{', '}'});
             writer.root().file("manifest.json", NodeAttributes.of(0600, at), new byte[] {'{', '}'});
             var written = writer.finish(tree -> new Snapshot(

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 public final class DirectoryWriter implements AutoCloseable {
 
     private final SnapshotWriter writer;
-    private final Optional<Tree> parent;
+
     private final List<Node> entries = new ArrayList<>();
     /** Nodes that wait for the hashes of their content. */
     private final List<CompletableFuture<Node>> later = new ArrayList<>();
@@ -37,19 +37,13 @@ public final class DirectoryWriter implements AutoCloseable {
     private final CompletableFuture<Id> tree = new CompletableFuture<>();
     private boolean closed;
 
-    DirectoryWriter(SnapshotWriter writer, Optional<Tree> parent) {
+    DirectoryWriter(SnapshotWriter writer) {
         this.writer = writer;
-        this.parent = parent;
-    }
-
-    private Optional<Node> inParent(String name) {
-        return parent.flatMap(tree -> tree.find(name));
     }
 
     /** Adds a subdirectory, which must be closed before this one. */
     public DirectoryWriter directory(String name, NodeAttributes attributes) {
-        Optional<Tree> before = inParent(name).flatMap(Node::subtree).flatMap(writer::parentTree);
-        var directory = new DirectoryWriter(writer, before);
+        var directory = new DirectoryWriter(writer);
         addLater(directory.tree.thenApply(id -> Node.directory(name, attributes, id)));
         return directory;
     }
@@ -127,22 +121,6 @@ public final class DirectoryWriter implements AutoCloseable {
                         attributes,
                         length,
                         chunks.stream().map(CompletableFuture::join).toList())));
-    }
-
-    /**
-     * Adds a file without reading it if it is unchanged since the parent snapshot: same size, modification time and
-     * change time.
-     *
-     * @return false if it has changed, or if its content no longer exists; then nothing is added
-     */
-    public boolean unchangedFile(String name, NodeAttributes attributes, long size) {
-        return inParent(name)
-                .filter(node -> node.type() == NodeType.FILE
-                        && node.size() == size
-                        && node.attributes().modified().equals(attributes.modified())
-                        && node.attributes().changed().equals(attributes.changed()))
-                .map(node -> existingFile(Node.file(name, attributes, size, node.content())))
-                .orElse(false);
     }
 
     /**

@@ -10,7 +10,6 @@ import dev.jangada.repository.format.Blob;
 import dev.jangada.repository.format.BlobType;
 import dev.jangada.repository.format.Id;
 import dev.jangada.repository.format.Snapshot;
-import dev.jangada.repository.format.Tree;
 import dev.jangada.repository.format.TreeEncoder;
 import dev.jangada.repository.index.MasterIndex;
 import dev.jangada.repository.lock.RepositoryLock;
@@ -50,9 +49,8 @@ public final class SnapshotWriter implements AutoCloseable {
     /**
      * Creates a writer.
      *
-     * @param reader reads the trees of the parent snapshot
+     * @param reader reads what a new snapshot reuses
      * @param release runs when this writer is closed
-     * @param parentTree the root of the snapshot whose unchanged files are reused
      */
     public SnapshotWriter(
             EncryptedFiles files,
@@ -61,20 +59,18 @@ public final class SnapshotWriter implements AutoCloseable {
             BlobReader reader,
             RepositoryLock lock,
             Runnable release,
-            WriteSettings settings,
-            Optional<Id> parentTree) {
+            WriteSettings settings) {
         this.files = files;
         this.chunkers = chunkers;
         this.reader = reader;
         this.lock = lock;
         this.release = release;
-        // Loaded first, because nothing has to be closed if this fails.
-        Optional<Tree> parent = parentTree.flatMap(this::parentTree);
+
         this.blobs = new BlobWriter(files, index, settings);
         this.pipeline = new Pipeline(blobs, settings);
         // The blob writer keeps a failure of this task and throws it later.
         this.ticks = settings.clock().every(settings.checkInterval(), blobs::flushIndexIfDue);
-        this.root = new DirectoryWriter(this, parent);
+        this.root = new DirectoryWriter(this);
     }
 
     /** Returns the root directory, which is closed by {@link #finish}. */
@@ -221,15 +217,6 @@ public final class SnapshotWriter implements AutoCloseable {
     public Optional<byte[]> earlierChunk(Id chunk) {
         try {
             return Optional.of(reader.load(Blob.data(chunk)));
-        } catch (Problem unreadable) {
-            return Optional.empty();
-        }
-    }
-
-    /** Loads a directory of the parent snapshot; empty if it cannot be read. */
-    Optional<Tree> parentTree(Id id) {
-        try {
-            return Optional.of(reader.tree(id));
         } catch (Problem unreadable) {
             return Optional.empty();
         }

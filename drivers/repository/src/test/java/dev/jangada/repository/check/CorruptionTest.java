@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,7 +60,7 @@ class CorruptionTest {
 
     /** Two directories; the file {@code same} is the same in every snapshot. */
     private static WrittenSnapshot write(Repository repository, int seed, String tag) {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             try (var objects = writer.root().directory("objects", PLAIN)) {
                 objects.file("same", PLAIN, FileTree.text(new Random(0), 3000));
                 objects.file("other", PLAIN, FileTree.noise(new Random(seed), 2000));

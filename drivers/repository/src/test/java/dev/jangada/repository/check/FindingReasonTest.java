@@ -54,7 +54,7 @@ class FindingReasonTest {
     @BeforeEach
     void makeRepository() throws IOException {
         try (Repository repository = Play.init(place);
-                var writer = repository.write(Optional.empty())) {
+                var writer = repository.write()) {
             writer.root().file("noise", NodeAttributes.of(0600, Instant.EPOCH), FileTree.noise(new Random(1), 20_000));
             writer.finish(Play.snapshot("sound"));
         }

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +37,7 @@ class ChunkingTest {
     private Path directory;
 
     private static WrittenSnapshot write(Repository repository, byte[] content, Chunking chunking) {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             writer.root().file("db", PLAIN, new ByteArrayInputStream(content), chunking);
             return writer.finish(Play.snapshot("etcd"));
         } catch (IOException e) {

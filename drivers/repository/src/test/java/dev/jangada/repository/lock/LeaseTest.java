@@ -27,7 +27,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -75,7 +74,7 @@ class LeaseTest {
     }
 
     private static void write(Repository repository) {
-        try (SnapshotWriter writer = repository.write(Optional.empty())) {
+        try (SnapshotWriter writer = repository.write()) {
             writer.root().file("f", NodeAttributes.of(0600, Instant.EPOCH), FileTree.noise(new Random(1), 50_000));
             var _ = writer.finish(Play.snapshot("x"));
         }

@@ -75,13 +75,11 @@ public final class FileTree {
                 try (DirectoryWriter below = directory.directory(name, attributes)) {
                     write(entry, below);
                 }
-            } else if (!directory.unchangedFile(name, attributes, Files.size(entry))) {
-                if (Files.size(entry) < 200_000) {
-                    directory.file(name, attributes, Files.readAllBytes(entry));
-                } else {
-                    try (InputStream in = Files.newInputStream(entry)) {
-                        directory.file(name, attributes, in);
-                    }
+            } else if (Files.size(entry) < 200_000) {
+                directory.file(name, attributes, Files.readAllBytes(entry));
+            } else {
+                try (InputStream in = Files.newInputStream(entry)) {
+                    directory.file(name, attributes, in);
                 }
             }
         }

@@ -53,8 +53,8 @@ public final class Play {
     }
 
     /** Saves a directory of the disk. */
-    public static WrittenSnapshot save(Repository repository, Path tree, Optional<Id> parent) throws IOException {
-        try (var writer = repository.write(parent)) {
+    public static WrittenSnapshot save(Repository repository, Path tree) throws IOException {
+        try (var writer = repository.write()) {
             FileTree.write(tree, writer.root());
             return writer.finish(snapshot("test"));
         }

@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 
@@ -63,9 +62,9 @@ public final class Scenario {
     /** Creates a repository, backs up twice and into the nested one, forgets and prunes; then reads the backup that is left, and migrates the nested one. */
     public static void backUpAndPrune(RepositoryLocation location, Path folder) throws IOException {
         try (Repository repository = init(location)) {
-            WrittenSnapshot first = Play.save(repository, tree(folder, 1), Optional.empty());
-            WrittenSnapshot second = Play.save(repository, tree(folder, 2), Optional.empty());
-            Play.save(repository.createNested(), folder.resolve("tree"), Optional.empty());
+            WrittenSnapshot first = Play.save(repository, tree(folder, 1));
+            WrittenSnapshot second = Play.save(repository, tree(folder, 2));
+            Play.save(repository.createNested(), folder.resolve("tree"));
             repository.status().save("cluster.json", "{}");
             repository.forget(List.of(first.id()));
             assertThat(repository

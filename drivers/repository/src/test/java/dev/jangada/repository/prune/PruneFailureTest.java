@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -86,7 +85,7 @@ class PruneFailureTest {
                                 new LocalBackend(directory),
                                 Play.passphrase(),
                                 Play.options().withWriting(SMALL));
-                var writer = repository.write(Optional.empty())) {
+                var writer = repository.write()) {
             for (int i = from; i < to; i++) {
                 writer.root().file("f" + i, PLAIN, FileTree.noise(new Random(i), 4_000));
             }

@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
@@ -44,7 +43,7 @@ final class BlobSequenceTest {
 
     /** Stores files in a snapshot of their own, and returns its root. */
     private Id store(Repository repository, List<byte[]> files) {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             for (int i = 0; i < files.size(); i++) {
                 writer.root().file("%05d".formatted(i), PLAIN, files.get(i));
             }

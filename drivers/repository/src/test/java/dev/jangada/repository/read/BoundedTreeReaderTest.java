@@ -50,7 +50,7 @@ class BoundedTreeReaderTest {
      */
     private int readTwo(int bound, Thread.State state) throws InterruptedException {
         try (Repository repository = Play.init(directory);
-                var writer = repository.write(Optional.empty())) {
+                var writer = repository.write()) {
             for (String name : List.of("a", "b")) {
                 try (var below = writer.root().directory(name, PLAIN)) {
                     for (int i = 0; i < NAMES; i++) {

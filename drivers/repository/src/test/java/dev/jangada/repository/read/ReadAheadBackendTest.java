@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +47,7 @@ class ReadAheadBackendTest extends BackendContract {
         var random = new Random(1);
         WrittenSnapshot written;
         try (Repository repository = Play.init(place);
-                var writer = repository.write(Optional.empty())) {
+                var writer = repository.write()) {
             try (var below = writer.root().directory("d", plain)) {
                 for (int i = 0; i < 1000; i++) {
                     byte[] content = FileTree.noise(random, 1 + random.nextInt(9000));

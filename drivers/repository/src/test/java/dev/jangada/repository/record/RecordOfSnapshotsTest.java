@@ -81,7 +81,7 @@ class RecordOfSnapshotsTest {
     }
 
     private Id save(Repository repository, Function<Id, Snapshot> document) {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             writer.root()
                     .file("file", NodeAttributes.of(0600, Instant.EPOCH), FileTree.noise(new Random(saved++), 100));
             return writer.finish(document).id();

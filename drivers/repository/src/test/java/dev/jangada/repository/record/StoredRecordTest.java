@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -80,7 +79,7 @@ class StoredRecordTest {
     }
 
     private static Id save(Repository repository) {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             writer.root().file("file", NodeAttributes.of(0600, Instant.EPOCH), new byte[] {1});
             return writer.finish(Play.snapshot("test")).id();
         }

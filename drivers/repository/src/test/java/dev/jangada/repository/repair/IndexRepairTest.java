@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,9 +50,9 @@ class IndexRepairTest {
         place = directory.resolve("repository");
         restic = Restic.on(place, Play.PASSPHRASE);
         try (Repository repository = Play.init(place)) {
-            WrittenSnapshot first = Play.save(repository, tree, Optional.empty());
+            WrittenSnapshot first = Play.save(repository, tree);
             Files.write(tree.resolve("more"), FileTree.noise(new Random(2), 800_000));
-            written = Play.save(repository, tree, Optional.of(first.snapshot().tree()));
+            written = Play.save(repository, tree);
         }
     }
 
@@ -154,7 +153,7 @@ class IndexRepairTest {
                     .containsExactly(Id.parse(gone.getFileName().toString()));
             assertThat(repair.headersRead()).isZero();
             assertThat(repository.check(PackSelection.none()).remedy("here")).isEmpty();
-            Play.save(repository, tree, Optional.empty());
+            Play.save(repository, tree);
             assertThat(repository.check(PackSelection.all()).isIntact()).isTrue();
         }
         restic.mustCheckClean();

@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
@@ -53,7 +52,7 @@ class SnapshotWriterTest {
         });
         try (Repository repository =
                 Repository.open(slow, Play.passphrase(), Play.options().withWriting(SMALL))) {
-            SnapshotWriter writer = repository.write(Optional.empty());
+            SnapshotWriter writer = repository.write();
             var random = new Random(1);
             writer.root().file("a", PLAIN, FileTree.noise(random, 60_000));
             writer.root().file("b", PLAIN, FileTree.noise(random, 60_000));
@@ -78,7 +77,7 @@ class SnapshotWriterTest {
     @Test
     void aBlobThatWasTakenOnAndDidNotComeEndsTheWriter() throws Exception {
         try (Repository repository = Play.init(directory);
-                SnapshotWriter writer = repository.write(Optional.empty())) {
+                SnapshotWriter writer = repository.write()) {
             Thread.currentThread().interrupt();
             assertThatThrownBy(() -> writer.root().file("a", PLAIN, new byte[1000]))
                     .isInstanceOf(CancellationException.class);
@@ -107,7 +106,7 @@ class SnapshotWriterTest {
         var settings = new WriteSettings(50_000, 8, WriteSettings.DEFAULT.indexEvery(), 1, 1 << 20, 1, clock);
         try (Repository repository = Repository.open(
                         backend, Play.passphrase(), Play.options().withWriting(settings));
-                SnapshotWriter writer = repository.write(Optional.empty())) {
+                SnapshotWriter writer = repository.write()) {
             // The ticks do not begin when the pack comes.
             clock.move(Duration.ofSeconds(1));
             var random = new Random(1);

@@ -229,7 +229,7 @@ public record ChangeExpiry(
         if (cuts.isEmpty()) {
             return Optional.empty();
         }
-        SnapshotWriter writer = repository.write(Optional.empty());
+        SnapshotWriter writer = repository.write();
         Optional<Problem> loss;
         try (writer) {
             ChangeLog log = ChangeLog.open(repository, cluster);

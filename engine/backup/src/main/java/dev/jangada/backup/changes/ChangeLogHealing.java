@@ -85,7 +85,7 @@ public final class ChangeLogHealing {
         if (held.isEmpty()) {
             return false;
         }
-        try (SnapshotWriter writer = repository.write(Optional.empty())) {
+        try (SnapshotWriter writer = repository.write()) {
             var next = new FoldWriter(repository, writer, cluster, reportedByChecks -> {});
             for (ChangesSnapshot earlier : held) {
                 FoldedCopy.fill(
@@ -103,7 +103,7 @@ public final class ChangeLogHealing {
 
     private static boolean fill(Repository repository, Repository copy, String cluster, Consumer<Problem> warn) {
         Optional<RepositoryLock> reading = copy.lockForReading();
-        try (SnapshotWriter writer = repository.write(Optional.empty())) {
+        try (SnapshotWriter writer = repository.write()) {
             var unreadable = new ArrayList<Problem>();
             var next = new FoldWriter(
                     repository,

@@ -47,7 +47,7 @@ final class FoldedCopy {
             if (timelines.isEmpty()) {
                 return;
             }
-            SnapshotWriter writer = target.write(Optional.empty());
+            SnapshotWriter writer = target.write();
             try (writer) {
                 var next = new FoldWriter(target, writer, cluster, warn);
                 next.loss().ifPresent(warn);

@@ -87,7 +87,7 @@ public final class BackupCreator {
     }
 
     private CreatedBackup run(PendingSnapshot snapshot) {
-        SnapshotWriter writer = repository.write(Optional.empty());
+        SnapshotWriter writer = repository.write();
         Made made;
         try (writer;
                 // Hosts that do not answer take longest, so they begin first.

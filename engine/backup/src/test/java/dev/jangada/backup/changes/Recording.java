@@ -201,7 +201,7 @@ final class Recording {
                 .put("size", 0)
                 .put("sha256", "")
                 .put("hashKv", 0);
-        try (SnapshotWriter snapshot = repository.write(Optional.empty())) {
+        try (SnapshotWriter snapshot = repository.write()) {
             snapshot.root().file(BackupLayout.MANIFEST, BackupLayout.file(time), Json.bytes(manifest));
             snapshot.root().file(BackupLayout.KINDS, BackupLayout.file(time), Json.bytes(manifest));
             WrittenSnapshot written = snapshot.finish(tree -> new Snapshot(

@@ -63,7 +63,7 @@ class ChangedSnapshotTest {
 
     private Backup backup(Duration age, String content) {
         Instant time = now.minus(age);
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             writer.root().file("manifest.json", NodeAttributes.of(0600, time), content.getBytes(UTF_8));
             var written = writer.finish(tree -> new Snapshot(
                     time,

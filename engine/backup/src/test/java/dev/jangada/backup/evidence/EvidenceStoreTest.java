@@ -159,7 +159,7 @@ class EvidenceStoreTest {
     }
 
     private static void write(Repository repository, EvidenceEntry like, List<String> tags, String content) {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             writer.root()
                     .file(
                             EvidenceStore.FILE,

@@ -64,7 +64,7 @@ final class BackedUpFilesTest {
     @SuppressWarnings("NullAway")
     void write() {
         repository = PlainRepository.init(directory.resolve("repository"));
-        try (SnapshotWriter writer = repository.write(Optional.empty())) {
+        try (SnapshotWriter writer = repository.write()) {
             try (var hosts = writer.root().directory(BackupLayout.HOSTS, BackupLayout.directory());
                     var files = new HostTreeWriter(hosts.directory("node1", BackupLayout.directory()))) {
                 for (HostFile file : FILES) {

@@ -55,7 +55,7 @@ final class InventoryCaptureTest {
     private List<String> capture(Path inventory) {
         var files = new ArrayList<String>();
         try (Repository repository = PlainRepository.init(folder.resolve("repository"));
-                SnapshotWriter writer = repository.write(Optional.empty())) {
+                SnapshotWriter writer = repository.write()) {
             result =
                     new InventoryCapture(inventory, Set.of(folder.resolve("production/passphrase"))).run(writer.root());
             WrittenSnapshot written = writer.finish(

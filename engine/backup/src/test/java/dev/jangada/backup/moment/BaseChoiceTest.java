@@ -83,7 +83,7 @@ final class BaseChoiceTest extends WithRecordedEtcd {
         long revision = cluster.configMap("settings", "1");
         Backup replaced = cluster.backup(UnaryOperator.identity()).backup();
         Snapshot like = replaced.snapshot();
-        try (var writer = cluster.repository.write(Optional.empty())) {
+        try (var writer = cluster.repository.write()) {
             cluster.repository.tree(like.tree()).root().nodes().forEach(writer.root()::entry);
             writer.finish(tree -> new Snapshot(
                     like.time(),

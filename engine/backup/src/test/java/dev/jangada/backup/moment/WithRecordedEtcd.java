@@ -92,7 +92,7 @@ abstract class WithRecordedEtcd {
     /** Stores a backup that has only a manifest and an EncryptionConfiguration. */
     Backup copy(Backup original, BackupManifest manifest, List<String> paths, byte[] keys) {
         Instant now = Instant.now();
-        try (var writer = cluster.repository.write(Optional.empty())) {
+        try (var writer = cluster.repository.write()) {
             NodeAttributes file = BackupLayout.file(now);
             writer.root().file("encryption.yaml", file, keys);
             writer.root().file(BackupLayout.KINDS, file, BackupManifestJson.kinds(manifest));

@@ -312,7 +312,7 @@ class DrillStatusTest {
 
     private Backup backup(int daysAgo) {
         Instant time = NOW.minus(Duration.ofDays(daysAgo));
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             writer.root().file("manifest.json", NodeAttributes.of(0600, time), new byte[] {'{', '}'});
             var written = writer.finish(tree -> new Snapshot(
                     time,

@@ -393,7 +393,7 @@ class StatusEvaluatorTest {
     }
 
     private static Backup backup(Repository repository, Instant time, String completeness) {
-        try (var writer = repository.write(Optional.empty())) {
+        try (var writer = repository.write()) {
             writer.root().file("manifest.json", NodeAttributes.of(0600, time), new byte[] {'{', '}'});
             var written = writer.finish(tree -> new Snapshot(
                     time,

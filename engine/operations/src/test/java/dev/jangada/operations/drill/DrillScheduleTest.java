@@ -148,7 +148,7 @@ class DrillScheduleTest {
     private static Backup drillable(StoredBackups stored, Instant time) {
         Backup plain = stored.backUp(time);
         Snapshot old = plain.snapshot();
-        try (var writer = stored.repository().write(Optional.empty());
+        try (var writer = stored.repository().write();
                 var manifest = stored.repository().tree(plain.tree()).read("manifest.json")) {
             writer.root().file("manifest.json", NodeAttributes.of(0600, time), manifest.readAllBytes());
             var written = writer.finish(tree -> new Snapshot(

@@ -52,7 +52,7 @@ class CopyBackupsTest {
                 Json.object().put("formatVersion", 1).put("cluster", name).put("clusterUid", uid);
         manifest.put("startedAt", time.toString()).put("asOf", time.toString()).putArray("kinds");
         List<String> tags = List.of(Backup.TAG, Backup.COMPLETE);
-        try (SnapshotWriter snapshot = first.repository().write(Optional.empty())) {
+        try (SnapshotWriter snapshot = first.repository().write()) {
             snapshot.root().file(BackupLayout.MANIFEST, BackupLayout.file(time), Json.bytes(manifest));
             snapshot.root().file(BackupLayout.KINDS, BackupLayout.file(time), Json.bytes(manifest));
             return snapshot.finish(tree -> new Snapshot(

@@ -170,7 +170,7 @@ class DamageTest {
     void aNewerBackupWithoutEtcdDoesNotHideTheRevisionThatClientsHaveSeen() {
         Backup oldest = stored.backUp(0);
         var _ = stored.backUp(4);
-        try (SnapshotWriter snapshot = stored.repository().write(Optional.empty())) {
+        try (SnapshotWriter snapshot = stored.repository().write()) {
             Instant time = StoredNights.night(5);
             ObjectNode manifest = Json.object().put("formatVersion", 1).put("cluster", StoredNights.CLUSTER);
             manifest.put("startedAt", time.toString())
@@ -271,10 +271,8 @@ class DamageTest {
                 .find(BackupLayout.MANIFEST)
                 .orElseThrow();
         Function<Repository, List<Boolean>> reused = repository -> {
-            try (SnapshotWriter writer = repository.write(Optional.of(parent.tree()))) {
-                return List.of(
-                        writer.hasTree(parent.tree()),
-                        writer.root().unchangedFile(file.name(), file.attributes(), file.size()));
+            try (SnapshotWriter writer = repository.write()) {
+                return List.of(writer.hasTree(parent.tree()), writer.root().existingFile(file));
             }
         };
         assertThat(opened(reused)).containsExactly(true, true);

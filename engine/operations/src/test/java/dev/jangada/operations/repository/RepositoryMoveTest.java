@@ -355,7 +355,7 @@ class RepositoryMoveTest {
 
         Id backUp(Repository repository) {
             time = time.plus(Duration.ofDays(1));
-            try (SnapshotWriter writer = repository.write(Optional.empty())) {
+            try (SnapshotWriter writer = repository.write()) {
                 writer.root()
                         .file(
                                 "file",

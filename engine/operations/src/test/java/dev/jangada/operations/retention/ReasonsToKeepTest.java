@@ -311,7 +311,7 @@ class ReasonsToKeepTest {
 
     private Id bare(String cluster, Instant time, String... tags) {
         List<String> all = Stream.concat(Stream.of(Backup.TAG), Stream.of(tags)).toList();
-        try (var writer = stored.repository().write(Optional.empty())) {
+        try (var writer = stored.repository().write()) {
             return writer.finish(tree -> new Snapshot(
                             time, tree, Optional.empty(), List.of(Backup.OBJECTS_PATH), cluster, "", all, ""))
                     .id();

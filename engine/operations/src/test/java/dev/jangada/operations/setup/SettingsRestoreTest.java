@@ -146,7 +146,7 @@ final class SettingsRestoreTest {
                     .put("inventory", "/old/production/hosts.ini")
                     .put("files", 2);
         }
-        try (SnapshotWriter snapshot = nights.repository().write(Optional.empty())) {
+        try (SnapshotWriter snapshot = nights.repository().write()) {
             snapshot.root().file(BackupLayout.MANIFEST, BackupLayout.file(time), Json.bytes(manifest));
             snapshot.root().file(BackupLayout.KINDS, BackupLayout.file(time), Json.bytes(manifest));
             file(snapshot.root(), "hosts/node1/etc/kubernetes/admin.conf", """

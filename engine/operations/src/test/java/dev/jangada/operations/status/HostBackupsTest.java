@@ -47,7 +47,7 @@ final class HostBackupsTest {
                 .put("address", "node1.test")
                 .putArray("roles")
                 .add("etcd");
-        try (SnapshotWriter snapshot = nights.repository().write(Optional.empty())) {
+        try (SnapshotWriter snapshot = nights.repository().write()) {
             snapshot.root().file(BackupLayout.MANIFEST, BackupLayout.file(time), Json.bytes(manifest));
             snapshot.root().file(BackupLayout.KINDS, BackupLayout.file(time), Json.bytes(manifest));
             try (DirectoryWriter hosts = snapshot.root().directory("hosts", BackupLayout.directory())) {

@@ -173,7 +173,7 @@ public final class VolumeRuns {
             tags.add(LIMITED_TAG);
         }
         run.failure().ifPresent(_ -> tags.add(FAILED_TAG));
-        SnapshotWriter writer = repository.write(Optional.empty());
+        SnapshotWriter writer = repository.write();
         try (writer) {
             writer.root().file(RECORD_FILE, NodeAttributes.of(0600, run.finished()), RecordJson.write(run));
             writer.finish(tree -> new Snapshot(

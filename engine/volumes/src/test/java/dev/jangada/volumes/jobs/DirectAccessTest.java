@@ -21,7 +21,6 @@ import dev.jangada.volumes.worker.WorkerStorage;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +33,7 @@ final class DirectAccessTest {
         try (Repository volumes = Repository.init(
                                 new LocalBackend(folder), "a senha".toCharArray(), RepositoryOptions.defaults())
                         .repository();
-                SnapshotWriter writer = volumes.write(Optional.empty())) {
+                SnapshotWriter writer = volumes.write()) {
             var access = new DirectAccess(
                     new WorkerStorage("s3:https://s3.example.org/b", "", BucketLookup.AUTO, "", "", ""), volumes);
             Node root = Node.directory(

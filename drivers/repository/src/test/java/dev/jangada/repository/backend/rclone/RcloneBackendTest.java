@@ -111,7 +111,7 @@ class RcloneBackendTest extends BackendContract {
                 program.getParent() + ":" + StorageServer.withRclone(home).get("PATH"))));
         Path snapshots = folder.resolve("repository/snapshots");
         try (Repository repository = Scenario.init(location)) {
-            Play.save(repository, Scenario.tree(folder, 1), Optional.empty());
+            Play.save(repository, Scenario.tree(folder, 1));
         }
         Files.setPosixFilePermissions(snapshots, Set.of());
 

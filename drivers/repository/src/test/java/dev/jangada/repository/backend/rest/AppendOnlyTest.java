@@ -30,7 +30,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,7 +71,7 @@ class AppendOnlyTest {
         try (Repository repository = Scenario.init(location);
                 Repository job = Repository.openNested(
                         location, repository.nestedRepository().access(), Play.options())) {
-            WrittenSnapshot written = Play.save(job, Scenario.tree(folder, 1), Optional.empty());
+            WrittenSnapshot written = Play.save(job, Scenario.tree(folder, 1));
 
             assertThat(repository.createNested().snapshots().all()).containsOnlyKeys(written.id());
             assertThat(repository.nestedRepository().problems()).isEmpty();
@@ -83,10 +82,8 @@ class AppendOnlyTest {
     void whatTheServerHasLostCanBePutBackOrAcceptedWithoutDeletingAnything() throws IOException {
         RepositoryLocation location = location(server.endpoint());
         try (Repository repository = Scenario.init(location)) {
-            Id first = Play.save(repository, Scenario.tree(folder, 1), Optional.empty())
-                    .id();
-            Id second = Play.save(repository, Scenario.tree(folder, 2), Optional.empty())
-                    .id();
+            Id first = Play.save(repository, Scenario.tree(folder, 1)).id();
+            Id second = Play.save(repository, Scenario.tree(folder, 2)).id();
             Files.delete(place.resolve("snapshots/" + first));
             Files.delete(place.resolve("snapshots/" + second));
 
@@ -111,9 +108,9 @@ class AppendOnlyTest {
                                 ? FakeBadLine.Fault.LOSE_ANSWER
                                 : FakeBadLine.Fault.NONE);
                 Repository repository = Scenario.init(location(line.endpoint()))) {
-            first = Play.save(repository, Scenario.tree(folder, 1), Optional.empty());
-            Play.save(repository, Scenario.tree(folder, 2), Optional.empty());
-            Play.save(repository.createNested(), folder.resolve("tree"), Optional.empty());
+            first = Play.save(repository, Scenario.tree(folder, 1));
+            Play.save(repository, Scenario.tree(folder, 2));
+            Play.save(repository.createNested(), folder.resolve("tree"));
             for (int night = 1; night <= 5; night++) {
                 repository.status().save("cluster.json", "" + night);
                 assertThat(repository.status().load("cluster.json")).contains("" + night);

@@ -178,10 +178,10 @@ class S3PermissionsTest {
         try (Repository repository =
                 Repository.init(user.get(), Play.passphrase(), days.apply(1)).repository()) {
             WrittenSnapshot first;
-            try (SnapshotWriter writer = repository.write(Optional.empty())) {
+            try (SnapshotWriter writer = repository.write()) {
                 first = write(writer, 1, 2);
             }
-            try (SnapshotWriter writer = repository.write(Optional.empty())) {
+            try (SnapshotWriter writer = repository.write()) {
                 var _ = write(writer, 2);
             }
             var _ = repository.forget(List.of(first.id()));
@@ -259,7 +259,7 @@ class S3PermissionsTest {
     void aBackupDeletesNothingButLocks() {
         allow(LOCKS_ONLY);
         try (Repository repository = open(Play.options())) {
-            SnapshotWriter writer = repository.write(Optional.empty());
+            SnapshotWriter writer = repository.write();
             WrittenSnapshot first = write(writer, 1);
             writer.close();
             assertThat(writer.lockProblem()).isEmpty();
@@ -287,7 +287,7 @@ class S3PermissionsTest {
         allow(LOCKS_ONLY + LOCKS_ONLY.replace("locks", "volumes/locks"));
         try (Repository repository = open(Play.options())) {
             Repository nested = repository.createNested();
-            SnapshotWriter writer = nested.write(Optional.empty());
+            SnapshotWriter writer = nested.write();
             WrittenSnapshot first = write(writer, 1);
             writer.close();
 
@@ -336,7 +336,7 @@ class S3PermissionsTest {
                         asJob.get(),
                         NestedAccess.decode(outer.nestedRepository().access().encode()),
                         Play.options())) {
-            SnapshotWriter writer = job.write(Optional.empty());
+            SnapshotWriter writer = job.write();
             WrittenSnapshot written = write(writer, 1);
             writer.close();
 
@@ -357,10 +357,10 @@ class S3PermissionsTest {
     void whatMayNotDeleteSaysSoBeforeItWritesAnything() {
         WrittenSnapshot first;
         try (Repository all = openAsOwner()) {
-            try (SnapshotWriter writer = all.write(Optional.empty())) {
+            try (SnapshotWriter writer = all.write()) {
                 first = write(writer, 1, 2, 3);
             }
-            try (SnapshotWriter writer = all.write(Optional.empty())) {
+            try (SnapshotWriter writer = all.write()) {
                 write(writer, 1);
             }
             all.forget(List.of(first.id()));
@@ -392,7 +392,7 @@ class S3PermissionsTest {
     void whereNotEvenLocksMayBeDeletedABackupSucceedsAndSaysSo() {
         allow("");
         try (Repository repository = open(Play.options())) {
-            SnapshotWriter writer = repository.write(Optional.empty());
+            SnapshotWriter writer = repository.write();
             WrittenSnapshot written = write(writer, 1);
             writer.close();
             assertThat(writer.lockProblem()).hasValueSatisfying(remark -> {
@@ -405,7 +405,7 @@ class S3PermissionsTest {
             assertThat(repository.snapshots().all()).containsOnlyKeys(written.id());
             // It is in nobody's way but that of who must be alone.
             assertThat(repository.locks().list()).hasSize(1);
-            try (SnapshotWriter again = repository.write(Optional.empty())) {
+            try (SnapshotWriter again = repository.write()) {
                 write(again, 2);
             }
         }

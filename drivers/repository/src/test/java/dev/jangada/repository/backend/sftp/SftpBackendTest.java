@@ -250,7 +250,7 @@ class SftpBackendTest extends BackendContract {
     @Test
     void aReadOnlyServerIsReadAndSaysWhatIsDenied() throws IOException {
         try (Repository repository = Play.init(place())) {
-            Play.save(repository, Scenario.tree(folder, 1), Optional.empty());
+            Play.save(repository, Scenario.tree(folder, 1));
         }
         try (SftpHost readOnly = SftpHost.start("-R");
                 Repository repository = Scenario.open(location(readOnly.url(place()), readOnly.home()))) {

@@ -100,7 +100,7 @@ class RepositoryCatalogTest {
         List<String> oldTags = run.tags().stream()
                 .filter(tag -> NumberTag.sequence(List.of(tag)) == 0)
                 .toList();
-        try (SnapshotWriter writer = stored.repository().write(Optional.empty())) {
+        try (SnapshotWriter writer = stored.repository().write()) {
             writer.finish(_ -> new Snapshot(
                     run.time(), run.tree(), Optional.empty(), run.paths(), CLUSTER, "", oldTags, run.program()));
         }

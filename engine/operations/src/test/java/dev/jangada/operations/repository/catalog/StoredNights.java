@@ -193,7 +193,7 @@ public final class StoredNights implements AutoCloseable {
                 .put("hashKv", 0);
         List<String> all = Stream.concat(Stream.of(Backup.TAG, Backup.COMPLETE), Stream.of(tags))
                 .toList();
-        try (SnapshotWriter snapshot = repository.write(Optional.empty())) {
+        try (SnapshotWriter snapshot = repository.write()) {
             snapshot.root().file(BackupLayout.MANIFEST, BackupLayout.file(time), Json.bytes(manifest));
             snapshot.root().file(BackupLayout.KINDS, BackupLayout.file(time), Json.bytes(manifest));
             WrittenSnapshot written = snapshot.finish(tree ->
