@@ -398,7 +398,7 @@ final class CaptureTest {
         Backup backup = lab.backup(source);
         String target = lab.newDirectory("");
 
-        backup.restore().toDirectory(lab.at(target), Existing.REFUSE);
+        backup.restore().toDirectory(lab.at(target), Existing.REPLACE);
 
         assertThat(backup.result().transferredBytes()).isLessThan(1 << 20);
         assertThat(lab.sh(target, "head -n 1 image; tail -c 5 image; stat -c %s image")

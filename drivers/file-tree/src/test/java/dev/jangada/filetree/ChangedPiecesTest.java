@@ -308,7 +308,7 @@ final class ChangedPiecesTest {
         String volume = lab.newDirectory("echo 15 >PG_VERSION; head -c 3M /dev/urandom >table");
         String copy = lab.newDirectory("");
         Backup first = lab.backup(volume);
-        var _ = first.restore().toDirectory(lab.at(copy), Existing.REFUSE);
+        var _ = first.restore().toDirectory(lab.at(copy), Existing.REPLACE);
         var earlier = new WrittenTree(first.tree(), WrittenTree.newestChange(lab.at(copy), Transfer.DEFAULT));
         lab.sh(volume, changing("table", 3, 100, 384));
         lab.sh(copy, isTouched ? "sleep 0.1\n" + changing("table", 200) : ":");

@@ -35,7 +35,7 @@ final class FakeRootSquashTest extends RootSquashCases {
         TreeLab.Backup backup = lab.backup(onClient(source), Optional.empty());
         String target = lab.newDirectory(PROVISIONED);
 
-        RestoredTree restored = backup.restore().toDirectory(onClient(target), TreeRestore.Existing.REFUSE);
+        RestoredTree restored = backup.restore().toDirectory(onClient(target), TreeRestore.Existing.REPLACE);
 
         assertThat(lab.describe(target)).containsExactlyElementsOf(lab.describe(source));
         assertThat(restored.inexact()).isEqualTo(PathSample.NONE);
@@ -53,7 +53,7 @@ final class FakeRootSquashTest extends RootSquashCases {
 
         lab.backup(old.at(source).withRootSquash(), Optional.empty())
                 .restore()
-                .toDirectory(old.at(target).withRootSquash(), TreeRestore.Existing.REFUSE);
+                .toDirectory(old.at(target).withRootSquash(), TreeRestore.Existing.REPLACE);
 
         assertThat(lab.describe(target)).containsExactlyElementsOf(lab.describe(source));
     }

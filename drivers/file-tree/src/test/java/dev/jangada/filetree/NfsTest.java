@@ -75,7 +75,7 @@ final class NfsTest extends RootSquashCases {
         Backup backup = lab.backup(lab.newDirectory("mkdir -m 700 private; echo secret >private/file"));
         HostDirectory target = onClient(lab.newDirectory(PROVISIONED));
 
-        RestoredTree restored = backup.restore().toDirectory(target, Existing.REFUSE);
+        RestoredTree restored = backup.restore().toDirectory(target, Existing.REPLACE);
 
         assertThat(restored.otherOwner().examples()).containsExactly(".", "private", "private/file");
         assertThat(lab.sh(target.path(), "cat private/file")).isEqualTo("secret");
@@ -88,7 +88,7 @@ final class NfsTest extends RootSquashCases {
         Backup backup = lab.backup(onClient(volume), Optional.empty());
         change(volume, "rm -r db");
 
-        backup.restore().toDirectory(onClient(volume), Existing.REFUSE);
+        backup.restore().toDirectory(onClient(volume), Existing.REPLACE);
 
         assertThat(lab.sh(volume, "stat -c '%u:%g %a' . db; cat db/table").lines())
                 .containsExactly("0:2000 2770", "999:999 2700", "rows");
@@ -115,7 +115,7 @@ final class NfsTest extends RootSquashCases {
         Backup backup = lab.backup(source, Optional.empty());
         assertThat(backup.result().unreadable()).isEqualTo(PathSample.NONE);
         HostDirectory target = onClient(lab.newDirectory(PROVISIONED));
-        RestoredTree restored = backup.restore().toDirectory(target, Existing.REFUSE);
+        RestoredTree restored = backup.restore().toDirectory(target, Existing.REPLACE);
 
         assertThat(List.of(restored.otherOwner(), restored.inexact())).containsOnly(PathSample.NONE);
         assertThat(slowly(RUN_POSTGRES, target.path(), checksum + "; DROP TABLE orders", "INT"))

@@ -216,7 +216,7 @@ final class PauseTest {
 
         assertThat(backup.result().changed()).isEqualTo(PathSample.NONE);
         String restored = lab.newDirectory("");
-        var _ = backup.restore().toDirectory(lab.at(restored), TreeRestore.Existing.REFUSE);
+        var _ = backup.restore().toDirectory(lab.at(restored), TreeRestore.Existing.REPLACE);
         String describe = "find . -printf '%p %y %m %n %l %T@\\n' -type f -exec sha256sum {} + | sort";
         assertThat(lab.sh(restored, describe)).isEqualTo(lab.sh(instant.getFirst(), describe));
         awaitWriting(path);

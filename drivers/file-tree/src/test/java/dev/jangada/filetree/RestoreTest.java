@@ -69,7 +69,7 @@ final class RestoreTest {
                 """);
         String copy = lab.newDirectory(":");
         Backup first = lab.backup(volume);
-        var _ = first.restore().toDirectory(lab.at(copy), Existing.REFUSE);
+        var _ = first.restore().toDirectory(lab.at(copy), Existing.REPLACE);
         var earlier = new WrittenTree(first.tree(), WrittenTree.newestChange(lab.at(copy), Transfer.DEFAULT));
         // Sizes and times stay, so only the content, the mode, the links and the change time tell them apart.
         lab.sh(volume, "echo new >content; chmod 600 mode; rm deleted; ln -f a d; ln -f c b; touch -d @1000 content");
@@ -102,7 +102,7 @@ final class RestoreTest {
                 """);
         String copy = lab.newDirectory(":");
         Backup backup = lab.backup(volume);
-        var _ = backup.restore().toDirectory(lab.at(copy), Existing.REFUSE);
+        var _ = backup.restore().toDirectory(lab.at(copy), Existing.REPLACE);
         lab.sh(copy, """
                 printf X | dd of=bad-small conv=notrunc status=none; printf 12345678 | dd of=bad-large bs=1 seek=19999000 conv=notrunc status=none
                 touch -r '%s/bad-small' bad-small; touch -r '%<s/bad-large' bad-large
@@ -168,8 +168,7 @@ final class RestoreTest {
                 echo new >changed; touch -d @1000 changed; rm -r deleted was-dir was-file; mkdir -p was-file/below; echo >was-dir
                 echo >dir/extra; mv links moved; chmod 700 dir
                 """);
-        assertThatThrownBy(() -> backup.restore().toDirectory(lab.at(volume), Existing.REFUSE))
-                .satisfies(hasProblem(TreeMessage.NOT_EMPTY, "node1", volume));
+        assertThat(TreeRestore.isEmpty(lab.at(volume))).isFalse();
 
         RestoredTree restored = backup.restore().toDirectory(lab.at(volume), Existing.REPLACE);
 
@@ -187,7 +186,7 @@ final class RestoreTest {
                 """);
         String target = lab.newDirectory("chmod 2775 .");
 
-        RestoredTree restored = lab.backup(volume).restore().toDirectory(lab.at(target), Existing.REFUSE);
+        RestoredTree restored = lab.backup(volume).restore().toDirectory(lab.at(target), Existing.REPLACE);
 
         assertThat(lab.describe(target)).containsExactlyElementsOf(lab.describe(volume));
         assertThat(restored.inexact()).isEqualTo(PathSample.NONE);
@@ -277,7 +276,7 @@ final class RestoreTest {
                         + "{'name':'b','type':'file','linktarget':'../outside','inode':7,'links':2},{'name':'c','type':'chardev'}");
         String parent = lab.newDirectory("mkdir volume; echo precious >outside");
 
-        assertThat(restore.toDirectory(lab.at(parent + "/volume"), Existing.REFUSE)
+        assertThat(restore.toDirectory(lab.at(parent + "/volume"), Existing.REPLACE)
                         .skipped()
                         .examples())
                 .containsExactly("c");
@@ -325,7 +324,7 @@ final class RestoreTest {
 
         lab.backup(lab.newDirectory("mkdir html; echo page >html/index"))
                 .restore()
-                .toDirectory(withoutCache, Existing.REFUSE);
+                .toDirectory(withoutCache, Existing.REPLACE);
 
         assertThat(lab.sh(volume, "cat html/index")).isEqualTo("page");
         assertThat(TreeRestore.isEmpty(withoutCache)).isFalse();
@@ -416,7 +415,7 @@ final class RestoreTest {
         assertThat(lab.sh(small, "cat kept")).isEqualTo("kept");
         var filling = new FakeEventfulHost(lab.host)
                 .on("write", 0, 1, () -> lab.sh(enough, "head -c 2M /dev/urandom >filler"));
-        assertThatThrownBy(() -> backup.restore().toDirectory(filling.at(enough), Existing.REFUSE))
+        assertThatThrownBy(() -> backup.restore().toDirectory(filling.at(enough), Existing.REPLACE))
                 .satisfies(hasProblem(TreeMessage.DISK_FULL, "node1", enough));
 
         backup.restore().toDirectory(lab.at(enough), Existing.REPLACE);
@@ -450,7 +449,7 @@ final class RestoreTest {
         HostDirectory cut =
                 new FakeEventfulHost(lab.host).cutting("write", 7 * 512).at(volume);
 
-        assertThatThrownBy(() -> backup.restore().toDirectory(cut, Existing.REFUSE))
+        assertThatThrownBy(() -> backup.restore().toDirectory(cut, Existing.REPLACE))
                 .satisfies(hasProblem(TreeMessage.DIFFERS, "node1", volume, 1, "b"));
     }
 
@@ -467,7 +466,7 @@ final class RestoreTest {
                 .at(volume)
                 .mounted();
 
-        RestoredTree restored = backup.restore().toDirectory(withoutOwners, Existing.REFUSE);
+        RestoredTree restored = backup.restore().toDirectory(withoutOwners, Existing.REPLACE);
 
         assertThat(restored.inexact().examples()).containsExactly("attribute");
         assertThat(restored.otherOwner().examples()).containsExactly("open");
@@ -482,7 +481,7 @@ final class RestoreTest {
         HostDirectory withoutOwners =
                 new FakeEventfulHost(lab.host).withoutRootPermissions().at(volume);
 
-        assertThatThrownBy(() -> backup.restore().toDirectory(withoutOwners, Existing.REFUSE))
+        assertThatThrownBy(() -> backup.restore().toDirectory(withoutOwners, Existing.REPLACE))
                 .satisfies(hasProblem(TreeMessage.OWNER_LOST, "node1", volume, "file", owner, "0:0"));
 
         assertThat(backup.restore()

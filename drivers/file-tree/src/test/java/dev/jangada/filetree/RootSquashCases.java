@@ -74,7 +74,7 @@ abstract class RootSquashCases {
         String target = lab.newDirectory(PROVISIONED + "mkdir -m 700 web; chown 65534:65534 web");
         assertThat(TreeRestore.isEmpty(onClient(target))).isTrue();
         assertThat(TreeRestore.isEmpty(onClient(source))).isFalse();
-        RestoredTree restored = backup.restore().toDirectory(onClient(target), Existing.REFUSE);
+        RestoredTree restored = backup.restore().toDirectory(onClient(target), Existing.REPLACE);
 
         assertThat(lab.describe(target)).containsExactlyElementsOf(lab.describe(source));
         assertThat(List.of(restored.otherOwner(), restored.inexact())).containsOnly(PathSample.NONE);
@@ -112,7 +112,7 @@ abstract class RootSquashCases {
         Backup backup = lab.backup(lab.newDirectory("echo rows >table; chown -R 999:999 .; chmod -R go= ."));
         String target = lab.newDirectory(PROVISIONED);
 
-        RestoredTree restored = backup.restore().toDirectory(onClient(target), Existing.REFUSE);
+        RestoredTree restored = backup.restore().toDirectory(onClient(target), Existing.REPLACE);
 
         assertThat(restored.otherOwner().examples()).containsExactly(".");
         assertThat(restored.inexact()).isEqualTo(PathSample.NONE);
@@ -125,7 +125,7 @@ abstract class RootSquashCases {
         Backup backup = lab.backup(source);
         String target = lab.newDirectory("chown 1000:1000 .");
 
-        assertThatThrownBy(() -> backup.restore().toDirectory(onClient(target), Existing.REFUSE))
+        assertThatThrownBy(() -> backup.restore().toDirectory(onClient(target), Existing.REPLACE))
                 .satisfies(hasProblem(
                         TreeMessage.OWNER_LOST, "node1", onClient(target).path(), ".", "999:999", "1000:1000"));
         assertThat(lab.sh(target, "stat -c %a .")).isEqualTo("755");

@@ -225,7 +225,7 @@ final class TreeLab implements AutoCloseable {
     /** Restores into a new directory, and checks that it is the same as the original. */
     String assertRestoresAs(Backup backup, String original) {
         String target = newDirectory("");
-        RestoredTree restored = backup.restore().toDirectory(at(target), TreeRestore.Existing.REFUSE);
+        RestoredTree restored = backup.restore().toDirectory(at(target), TreeRestore.Existing.REPLACE);
         assertThat(describe(target)).containsExactlyElementsOf(describe(original));
         assertThat(restored.inexact()).isEqualTo(PathSample.NONE);
         return target;

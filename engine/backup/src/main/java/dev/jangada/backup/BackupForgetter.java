@@ -63,21 +63,13 @@ public final class BackupForgetter {
      * @param cluster whose backups; if empty, the policy is applied to each cluster separately
      */
     public RetentionPlan plan(RetentionPolicy policy, Optional<String> cluster, Instant now) {
-        return plan(policy, cluster, now, Set.of());
+        return plan(policy, cluster, now, Set.of(), Set.of());
     }
 
     /**
-     * Plans which backups a retention policy removes after a run; the backups that the run has made are kept.
+     * The same after a run, for a caller that knows the volume backups.
      *
-     * @param made the ids of the backups that were just made
-     */
-    public RetentionPlan plan(RetentionPolicy policy, Optional<String> cluster, Instant now, Set<Id> made) {
-        return plan(policy, cluster, now, made, Set.of());
-    }
-
-    /**
-     * The same for a caller that knows the volume backups.
-     *
+     * @param made the IDs of the backups that were just made, which are kept
      * @param withoutData the backups of applications whose volume data has expired; all others of them are kept
      */
     public RetentionPlan plan(

@@ -130,7 +130,7 @@ class MisdatedBackupsTest {
         backup(now.minus(Duration.ofDays(2)));
         backup(now.minus(Duration.ofDays(1)));
         var forgetting = new BackupForgetter(repository);
-        assertThat(removed(forgetting.plan(TWO, Optional.empty(), now, Set.of(made.id()))))
+        assertThat(removed(forgetting.plan(TWO, Optional.empty(), now, Set.of(made.id()), Set.of())))
                 .containsExactly(other.id().toString());
         assertThat(removed(forgetting.plan(TWO, Optional.empty(), now)))
                 .containsExactly(other.id().toString(), made.id().toString());

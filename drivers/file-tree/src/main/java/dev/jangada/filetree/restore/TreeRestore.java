@@ -33,8 +33,7 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
 
     /** What happens to files that are in the target directory already. */
     public enum Existing {
-        /** The directory must be {@linkplain #isEmpty empty}. */
-        REFUSE,
+
         /** Files that differ are replaced, and files that the backup does not have are deleted, but only within the selected paths. */
         REPLACE,
         /** As {@link #REPLACE}, and a selected path that the backup does not have is deleted instead of refused. */
@@ -78,9 +77,7 @@ public record TreeRestore(StoredTree tree, List<String> paths, Transfer transfer
         }
         Selection selection = existing == Existing.REVERT ? new Selection(tree, paths) : selection();
         RemoteDirectory remote = RemoteDirectory.open(target, transfer);
-        if (existing == Existing.REFUSE && !remote.isEmpty()) {
-            throw remote.script().problem(ExitCode.REFUSED, TreeMessage.NOT_EMPTY);
-        }
+
         return with(selection, remote, neverDeleted, earlier, DirectoryRestore::run);
     }
 

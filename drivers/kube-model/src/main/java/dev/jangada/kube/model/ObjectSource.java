@@ -123,6 +123,11 @@ public interface ObjectSource extends AutoCloseable {
      */
     Optional<KubeObject> get(ResourceKind kind, String namespace, String name);
 
+    /** The same by its key; also empty if this source lacks the kind. */
+    default Optional<KubeObject> find(ObjectKey key) {
+        return kinds().find(key.groupKind()).flatMap(kind -> get(kind, key.namespace(), key.name()));
+    }
+
     /**
      * Whether this source has an object. Quicker than {@link #get} where an object can be found without reading it.
      *

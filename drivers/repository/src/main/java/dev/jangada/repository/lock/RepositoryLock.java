@@ -1,6 +1,7 @@
 package dev.jangada.repository.lock;
 
 import dev.jangada.concurrent.Backoff;
+import dev.jangada.concurrent.Interruption;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
@@ -224,18 +225,13 @@ public final class RepositoryLock implements AutoCloseable {
         }
         closed = true;
         notifyAll();
-        boolean interrupted = Thread.interrupted();
-        try {
+        Interruption.postponedFor(() -> {
             try {
                 beforeRelease.forEach(Runnable::run);
             } finally {
                 remove(id);
             }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        });
     }
 
     private synchronized void refresh() {

@@ -17,6 +17,7 @@ import dev.jangada.restore.PlanHeader.ClusterIdentity;
 import dev.jangada.restore.PlannedData;
 import dev.jangada.restore.RestoreFolder;
 import dev.jangada.restore.data.Application;
+import dev.jangada.restore.data.VolumeUsers;
 import dev.jangada.restore.plan.VolumeMovePlanner;
 import dev.jangada.volumes.restore.WrittenVolumes;
 import java.util.HashMap;
@@ -130,7 +131,7 @@ record Sides(MoveRequest request, Cluster source, Cluster target, Optional<MoveJ
                         MoveMessage.MOVE_WORKLOAD_RUNS,
                         object.key().toString(),
                         cluster,
-                        Application.startedBy(object),
+                        VolumeUsers.startedBy(object),
                         object.key().namespace());
     }
 

@@ -115,9 +115,7 @@ public final class ObjectsInUse {
         seen.addAll(staying);
         List<Usage> users = users();
         for (ObjectKey key : putBack) {
-            saved.kinds()
-                    .find(key.groupKind())
-                    .flatMap(kind -> saved.get(kind, key.namespace(), key.name()))
+            saved.find(key)
                     .ifPresent(before -> keepNamed(
                             Usage.of(before), before.tree().at("/spec/replicas").asInt(1)));
         }

@@ -1,6 +1,7 @@
 package dev.jangada.restore.analysis;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.compare.Quantity;
 import dev.jangada.problem.Problem;
@@ -88,7 +89,7 @@ final class StorageRules {
         try {
             return state.pvcs(write.namespace()).stream()
                     .filter(pvc -> !pvc.incompleteSince().isEmpty()
-                            && VolumeUsers.mounts(write.after(), pvc.key().name()))
+                            && PodTemplates.mounts(write.after(), pvc.key().name()))
                     .findFirst()
                     .map(pvc -> Reason.of(
                             RestoreMessage.MOUNTS_INCOMPLETE_DATA, pvc.key().path(), pvc.incompleteSince()));

@@ -1,10 +1,10 @@
 package dev.jangada.restore.analysis;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.kube.cluster.storage.PodTemplates;
 import dev.jangada.kube.model.GroupKind;
 import dev.jangada.kube.model.transform.WorkloadSuspension;
 import java.util.List;
-import java.util.Set;
 
 /**
  * What other objects depend on in a workload.
@@ -56,13 +56,7 @@ record Workload(
 
     /** Whether the status of a Pod or Job says that it has ended. */
     static boolean isFinished(JsonNode tree) {
-        JsonNode status = tree.path("status");
-        return Set.of("Succeeded", "Failed").contains(status.path("phase").asText())
-                || status.path("conditions")
-                        .valueStream()
-                        .anyMatch(condition -> Set.of("Complete", "Failed")
-                                        .contains(condition.path("type").asText())
-                                && condition.path("status").asText().equals("True"));
+        return PodTemplates.hasEnded(tree) || PodTemplates.hasFinished(tree);
     }
 
     Workload withReplicas(int other) {

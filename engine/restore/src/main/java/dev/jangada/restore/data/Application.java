@@ -193,11 +193,6 @@ public final class Application {
         return StorageLocation.of(volume.tree().path("spec")).filter(location -> !location.isOnNode());
     }
 
-    /** Who has started a workload or a Pod, for a message. */
-    public static String startedBy(KubeObject object) {
-        return VolumeUsers.startedBy(object);
-    }
-
     /** Stops all workloads as {@code --stopped} does, without waiting for their Pods. */
     public void stop() {
         DataFailure.run(() -> stopper.stop(

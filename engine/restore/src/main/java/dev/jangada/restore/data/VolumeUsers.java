@@ -256,11 +256,6 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
                         || !object.at("/spec/volumeClaimTemplates").isEmpty());
     }
 
-    /** Whether a Pod, or the Pods of a workload, mount a PVC. */
-    public static boolean mounts(JsonNode object, String pvc) {
-        return PodTemplates.mounts(object, pvc);
-    }
-
     /** Notes in a workload that is being stopped that it waits for the PVC. */
     void mark(ObjectNode workload) {
         Set<String> pvcs = stoppedFor(workload);
@@ -290,7 +285,7 @@ public record VolumeUsers(ObjectKey pvc, List<KubeObject> workloads, List<KubeOb
     }
 
     /** Who has started a workload or a Pod: its controller, or else the field manager that wrote it last. */
-    static String startedBy(KubeObject object) {
+    public static String startedBy(KubeObject object) {
         return PodTemplates.controller(object)
                 .map(ObjectKey::toString)
                 .orElseGet(() -> object.tree()

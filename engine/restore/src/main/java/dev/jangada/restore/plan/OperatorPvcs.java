@@ -35,9 +35,7 @@ final class OperatorPvcs {
                 .at("/metadata/ownerReferences")
                 .valueStream()
                 .map(owner -> new ObjectKey(
-                        new GroupKind(
-                                owner.path("apiVersion").asText().replaceFirst("/?[^/]*$", ""),
-                                owner.path("kind").asText()),
+                        PodTemplates.kindOf(owner),
                         pvc.namespace(),
                         owner.path("name").asText()))
                 .filter(owner -> NeededStatus.isCustom(owner.groupKind()));

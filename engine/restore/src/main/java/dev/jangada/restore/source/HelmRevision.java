@@ -149,6 +149,6 @@ public record HelmRevision(ObjectKey key, String release, int number, String sta
 
     /** The whole record. */
     public Optional<KubeObject> read(ObjectSource source) {
-        return source.kinds().find(key.groupKind()).flatMap(kind -> source.get(kind, key.namespace(), key.name()));
+        return source.find(key);
     }
 }

@@ -156,7 +156,7 @@ public final class SourceObjects {
 
     /** An object of the source; empty if there is none. */
     public Optional<KubeObject> get(ObjectKey key) {
-        return source.kinds().find(key.groupKind()).flatMap(kind -> source.get(kind, key.namespace(), key.name()));
+        return source.find(key);
     }
 
     /** A Namespace with nothing but its name, for one that the source does not have. */

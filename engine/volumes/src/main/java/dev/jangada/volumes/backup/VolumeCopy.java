@@ -538,7 +538,6 @@ final class VolumeCopy implements AutoCloseable {
         Optional<LocalizedMessage> missing =
                 VolumeRemarks.missing(tree, path.host().node());
         // Only the record has these, for the plans of restores.
-        // Earlier releases have no other way to learn of excluded paths.
         List<Remark> notes = Stream.concat(missing.stream(), VolumeRemarks.excluded(excluded).stream())
                 .map(Remark::of)
                 .toList();

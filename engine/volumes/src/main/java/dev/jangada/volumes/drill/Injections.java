@@ -31,9 +31,7 @@ final class Injections {
                 pod,
                 PodTemplates.controller(KubeObject.of((ObjectNode) pod))
                         .filter(owner -> owner.groupKind().group().equals("apps"))
-                        .flatMap(owner -> objects.kinds()
-                                .find(owner.groupKind())
-                                .flatMap(kind -> objects.get(kind, owner.namespace(), owner.name())))
+                        .flatMap(owner -> objects.find(owner))
                         .map(owner -> owner.tree().at("/spec/template")));
     }
 

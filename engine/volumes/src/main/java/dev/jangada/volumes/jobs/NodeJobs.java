@@ -1,5 +1,6 @@
 package dev.jangada.volumes.jobs;
 
+import dev.jangada.concurrent.Interruption;
 import dev.jangada.concurrent.Workers;
 import dev.jangada.filetree.BandwidthLimit;
 import dev.jangada.hosts.ConnectedHost;
@@ -177,16 +178,14 @@ public final class NodeJobs implements NodeTransport {
     /** Also in an interrupted thread, because a privileged Pod should not outlive its work. */
     @Override
     public void close() {
-        boolean isInterrupted = Thread.interrupted();
-        try {
-            Workers.forEach(List.copyOf(hosts.keySet()), options.parallel(), this::release);
-        } finally {
-            synchronized (this) {
-                Optional.ofNullable(temporary).ifPresent(TemporaryObjects::close);
+        Interruption.postponedFor(() -> {
+            try {
+                Workers.forEach(List.copyOf(hosts.keySet()), options.parallel(), this::release);
+            } finally {
+                synchronized (this) {
+                    Optional.ofNullable(temporary).ifPresent(TemporaryObjects::close);
+                }
             }
-            if (isInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        });
     }
 }

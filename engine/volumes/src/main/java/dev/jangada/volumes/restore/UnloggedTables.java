@@ -72,11 +72,7 @@ public record UnloggedTables(LiveSource cluster, VolumeStore store, VolumeCatalo
 
     /** The controller of a PVC, such as the custom resource of an operator. */
     public static Optional<ObjectKey> owner(ObjectSource cluster, ObjectKey pvc) {
-        return cluster.kinds().all().stream()
-                .filter(kind -> kind.groupKind().equals(pvc.groupKind()))
-                .findFirst()
-                .flatMap(kind -> cluster.get(kind, pvc.namespace(), pvc.name()))
-                .flatMap(PodTemplates::controller);
+        return cluster.find(pvc).flatMap(PodTemplates::controller);
     }
 
     private void load(LoadableDump dump, ObjectKey pvc) {

@@ -111,8 +111,7 @@ public final class ObjectVersions {
     }
 
     private static String identity(KubeObject object) {
-        return object.uid() + "@"
-                + object.tree().at("/metadata/resourceVersion").asText();
+        return object.uid() + "@" + object.resourceVersion();
     }
 
     /** Oldest first. */
