@@ -1,17 +1,20 @@
 package dev.jangada.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.kube.model.compare.Converter;
 import dev.jangada.kube.model.transform.FieldMapping;
 import dev.jangada.kube.model.transform.Mappings;
+import dev.jangada.kube.model.transform.Transform;
 import dev.jangada.lab.Standalone;
 import dev.jangada.lab.source.FakeSource;
 import dev.jangada.restore.apply.Applier;
 import dev.jangada.restore.plan.Planner;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +109,24 @@ final class NewVolumeTest extends VolumeDataTarget {
         assertThat(volumeOf("manual", "data")).isEqualTo("smaller");
     }
 
+    @Test
+    void aResumedRestoreRepeatsItsInterruptedLastStep() {
+        FakeSource source = backup("last-step", "disk", "data");
+        Plan plan = plan(source, "last-step");
+        Runnable interrupted = () -> {
+            throw new CancellationException();
+        };
+        assertThatThrownBy(() -> applier(plan, source, Transform.NONE).run(Optional.of(files), () -> {}, interrupted))
+                .isInstanceOf(CancellationException.class);
+        assertThat(RestoreSummary.of(Restoring.folder(plan)).ended()).isEmpty();
+
+        var isRepeated = new AtomicBoolean();
+        applier(plan, source, Transform.NONE).run(Optional.of(files), () -> {}, () -> isRepeated.set(true));
+
+        assertThat(isRepeated).isTrue();
+        assertThat(RestoreSummary.of(Restoring.folder(plan)).ended()).isPresent();
+    }
+
     private RestoreReport restore(FakeSource source, String namespace, String mapping) {
         Restores restores = restoring.restores();
         RestoreOptions options = in(namespace);
@@ -120,18 +141,21 @@ final class NewVolumeTest extends VolumeDataTarget {
                         Optional.of(files),
                         NodeDirectories.UNKNOWN)
                 .plan(restores.create());
-        new Applier(
-                        plan,
-                        Restoring.folder(plan),
-                        source,
-                        live,
-                        Converter.NONE,
-                        transform,
-                        restores.key(),
-                        TIMEOUT,
-                        new RestoreListener() {})
-                .run(Optional.of(files), () -> {}, () -> {});
+        applier(plan, source, transform).run(Optional.of(files), () -> {}, () -> {});
         return RestoreReport.of(Restoring.folder(plan));
+    }
+
+    private Applier applier(Plan plan, FakeSource source, Transform transform) {
+        return new Applier(
+                plan,
+                Restoring.folder(plan),
+                source,
+                live,
+                Converter.NONE,
+                transform,
+                restoring.restores().key(),
+                TIMEOUT,
+                new RestoreListener() {});
     }
 
     private static String volumePath(String name) {

@@ -75,6 +75,8 @@ final class VolumeHoldsTest {
 
     /** The beginning of a control file of PostgreSQL, if the volume has one. */
     private Optional<String> control = Optional.empty();
+    /** Whether the data directory of an earlier version is beside it. */
+    private boolean wasUpgraded;
 
     private ExcludedPaths excluded = ExcludedPaths.NONE;
 
@@ -145,8 +147,15 @@ final class VolumeHoldsTest {
                     data.file(file, attributes, content);
                 });
                 control.ifPresent(head -> {
-                    try (DirectoryWriter global = data.directory("global", attributes)) {
-                        global.file("pg_control", attributes, head.getBytes(StandardCharsets.US_ASCII));
+                    if (wasUpgraded) {
+                        try (DirectoryWriter old = data.directory("16", attributes);
+                                DirectoryWriter running = data.directory("17", attributes)) {
+                            writeControl(old, attributes, "system-0versio16");
+                            writeControl(running, attributes, head);
+                            running.file("postmaster.pid", attributes, new byte[1]);
+                        }
+                    } else {
+                        writeControl(data, attributes, head);
                     }
                 });
             }
@@ -179,6 +188,12 @@ final class VolumeHoldsTest {
                     List.of(),
                     excluded,
                     Optional.empty()));
+        }
+    }
+
+    private static void writeControl(DirectoryWriter data, NodeAttributes attributes, String head) {
+        try (DirectoryWriter global = data.directory("global", attributes)) {
+            global.file("pg_control", attributes, head.getBytes(StandardCharsets.US_ASCII));
         }
     }
 
@@ -225,6 +240,16 @@ final class VolumeHoldsTest {
         control = Optional.of("system-2versio18");
         backUp(DATA);
         assertThat(holds()).noneMatch(hold -> hold.startsWith("replaced"));
+    }
+
+    @Test
+    void theDirectoryFromBeforeAnUpgradeHidesNoNewDatabase() {
+        wasUpgraded = true;
+        control = Optional.of("system-1versio17");
+        backUp(DATA);
+        control = Optional.of("system-2versio17");
+        backUp(DATA);
+        assertThat(holds()).containsExactly("replaced@0");
     }
 
     @Test
