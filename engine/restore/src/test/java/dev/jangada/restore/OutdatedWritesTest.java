@@ -60,6 +60,11 @@ class OutdatedWritesTest extends SharedTarget {
                 mark(other);
                 assertThat(OutdatedWrites.of(plan, folder, live).takenOver()).containsExactly(pvc);
             }
+
+            assertThat(OutdatedWrites.allReplaced(plan, live)).isEmpty();
+            var _ = cluster.kubectl("delete", "pvc", "data", "--namespace=outdated");
+            post(claim);
+            assertThat(OutdatedWrites.allReplaced(plan, live)).containsExactly(pvc);
         }
     }
 }

@@ -120,6 +120,20 @@ public final class ApplyRestore {
         if (restore.restores().isUndone(restore.folder())) {
             throw new Problem(ExitCode.REFUSED, ApplyWarning.RESUME_UNDONE, resume);
         }
+        List<ObjectKey> replaced = OutdatedWrites.allReplaced(restore.plan(), restore.target());
+        if (!replaced.isEmpty()) {
+            throw new Problem(
+                    ExitCode.REFUSED,
+                    ApplyMessage.RESUME_REPLACED,
+                    names(replaced),
+                    cluster.hints()
+                            .command(
+                                    "jangada",
+                                    "restore",
+                                    "remove",
+                                    restore.folder().id(),
+                                    "--force"));
+        }
         OutdatedWrites writes = OutdatedWrites.of(restore.plan(), restore.folder(), restore.target());
         if (!writes.takenOver().isEmpty()) {
             throw new Problem(ExitCode.REFUSED, ApplyWarning.RESUME_TAKEN_OVER, names(writes.takenOver()), resume);

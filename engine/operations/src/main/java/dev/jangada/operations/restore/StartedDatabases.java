@@ -17,7 +17,10 @@ import dev.jangada.restore.RestoreProgress;
 import dev.jangada.restore.StoredData;
 import dev.jangada.restore.data.DataRun;
 import dev.jangada.restore.data.VolumeUsers;
+import dev.jangada.volumes.restore.NeededDumps;
+import dev.jangada.volumes.restore.NodeVolumes;
 import dev.jangada.volumes.restore.UnloggedTables;
+import dev.jangada.volumes.store.VolumeCatalog;
 import dev.jangada.volumes.store.VolumeStore;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,7 +68,17 @@ final class StartedDatabases {
         List<LocalizedMessage> failures;
         try (Repository repository = cluster.repository().open()) {
             var store = new VolumeStore(repository);
-            failures = new UnloggedTables(start.liveTarget(), store, store.catalog(Optional.empty())).load(restored);
+            VolumeCatalog catalog = store.catalog(Optional.empty());
+            restored.values()
+                    .removeIf(files -> new NeededDumps(store, catalog)
+                            .ofUnloggedTables(NodeVolumes.require(catalog, files))
+                            .isEmpty());
+            failures = new UnloggedTables(start.liveTarget(), store, catalog).load(restored);
+            if (failures.isEmpty()) {
+                restored.keySet()
+                        .forEach(pvc -> cluster.notices()
+                                .announce(new Problem(ExitCode.DONE, ApplyMessage.STARTED_WITH_ROWS, pvc.path())));
+            }
         } catch (Problem problem) {
             if (Interruption.caused(problem)) {
                 throw problem;

@@ -60,6 +60,30 @@ public record OutdatedWrites(List<ObjectKey> takenOver, List<ObjectKey> used) {
         return new OutdatedWrites(takenOver, used);
     }
 
+    /**
+     * The PVCs that a restore overwrites, if all of them have been deleted and created again. It then has nothing left to finish or to undo.
+     *
+     * @throws dev.jangada.problem.Problem if the cluster cannot be read
+     */
+    public static List<ObjectKey> allReplaced(Plan plan, ObjectSource cluster) {
+        var all = new ArrayList<PlanEntry>();
+        plan.entries((entry, _) -> {
+            if (entry.has(PlannedData.Use.OVERWRITE)) {
+                all.add(entry);
+            }
+        });
+        return all.stream().allMatch(entry -> isReplaced(entry, cluster))
+                ? all.stream().map(PlanEntry::target).toList()
+                : List.of();
+    }
+
+    private static boolean isReplaced(PlanEntry entry, ObjectSource cluster) {
+        return entry.live()
+                .flatMap(planned ->
+                        cluster.find(entry.target()).filter(pvc -> !pvc.uid().equals(planned.uid())))
+                .isPresent();
+    }
+
     private static boolean replacesData(PlanEntry entry, int number, RestoreProgress progress) {
         if (!entry.writesData() || progress.isDone(number)) {
             return false;
