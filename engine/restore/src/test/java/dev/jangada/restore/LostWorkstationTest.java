@@ -243,7 +243,8 @@ final class LostWorkstationTest extends VolumeDataTarget {
         var second = new Workstation();
         Plan plan = planOverwrite(first.restores, "running", List.of(PVC), List.of());
         files.whileWriting = () -> {
-            second.journals(live).fetchAll();
+            assertThat(second.journals(live).fetchAll())
+                    .contains(Restoring.folder(plan).id());
             assertThat(second.restores.list())
                     .map(RestoreFolder::id)
                     .doesNotContain(Restoring.folder(plan).id());

@@ -31,6 +31,7 @@ import dev.jangada.repair.diagnosis.Observation;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.crypto.EncryptionKey;
 import dev.jangada.restore.PlanHeader;
+import dev.jangada.restore.shared.SharedMessage;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -252,8 +253,10 @@ public record CollectStatus(Cluster cluster, Duration timeout, Clock clock) {
                 repository -> {
                     Supplier<EncryptionKey> key =
                             () -> repository.get().map(Repository::key).orElseGet(cluster::repositoryKey);
-                    cluster.sharedRestores(live, key).fetchAll();
-                    Moves.shared(cluster, live, key).fetchAll();
+                    Stream.of(cluster.sharedRestores(live, key), Moves.shared(cluster, live, key))
+                            .flatMap(journals -> journals.fetchAll().stream())
+                            .forEach(id -> cluster.notices()
+                                    .announce(new Problem(ExitCode.DONE, SharedMessage.JOURNAL_HELD, id)));
                 });
     }
 

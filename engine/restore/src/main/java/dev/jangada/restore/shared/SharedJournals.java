@@ -11,6 +11,7 @@ import dev.jangada.restore.PlanHeader.ClusterIdentity;
 import dev.jangada.restore.data.Leases;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -46,13 +47,21 @@ public record SharedJournals(
     /**
      * Brings the folders up to date with what other machines have left. Operations that run are omitted, and so are those that cannot be read,
      * such as a restore from another repository.
+     *
+     * @return the IDs of those that another machine runs
      */
-    public void fetchAll() {
+    public List<String> fetchAll() {
         var leases = new Leases(cluster);
+        var running = new ArrayList<String>();
         List<JournalLease> all = list("");
         for (JournalLease found : all) {
             try {
-                if (isNeeded(found) && !leases.timeLeft(found.lease()).isPositive()) {
+                if (!isNeeded(found)) {
+                    continue;
+                }
+                if (leases.timeLeft(found.lease()).isPositive()) {
+                    running.add(found.id());
+                } else {
                     fetch(found);
                 }
             } catch (Problem unreadable) {
@@ -62,6 +71,7 @@ public record SharedJournals(
             }
         }
         folders.list().forEach(folder -> dropIfOutdated(folder, all));
+        return running;
     }
 
     /**
