@@ -260,7 +260,7 @@ class RetentionTest {
         Locale portuguese = Locale.of("pt", "BR");
         var within = new KeepReason.Within(RetentionPeriod.DAILY, ResticDuration.parse("7d"), false);
         assertThat(within.in(Locale.ENGLISH)).isEqualTo("daily, within 7d");
-        assertThat(within.in(portuguese)).isEqualTo("diário em 7d");
+        assertThat(within.in(portuguese)).isEqualTo("diário, dentro de 7d");
         assertThat(new KeepReason.Counted(RetentionPeriod.YEARLY, true).in(portuguese))
                 .isEqualTo("anual (o mais antigo)");
         assertThat(new KeepReason.Tagged(Set.of("b", "a")).in(Locale.ENGLISH)).isEqualTo("tag a,b");
