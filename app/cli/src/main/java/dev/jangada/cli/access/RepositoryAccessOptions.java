@@ -35,7 +35,7 @@ public final class RepositoryAccessOptions {
     /** The commands that have no options for a repository. */
     private static final Pattern WITHOUT_REPOSITORY =
             Pattern.compile("jangada (demo|completion|notify |serve add-|schedule (?!run)|config (check|schema)"
-                    + "|(hosts|certificates) list|restore (list|start|remove)|recover status|volumes (plan|rebind)"
+                    + "|(hosts|certificates) list|restore (list|remove)|recover status|volumes (plan|rebind)"
                     + "|etcd (?!restore|defrag)|cluster (?!upgrade|reset|remove-node))");
 
     private static final String PASSWORD_FILE = "--password-file";

@@ -206,7 +206,6 @@ final class RestoreText implements RestoreOutput {
     /** The commands that may follow, the most useful first. */
     private List<String> nextCommands(RestoreReport report, ConsequenceSummary consequences) {
         String withRepository = followUp.with(report.folder().id());
-        String withoutRepository = followUp.globals().followUp(report.folder().id());
         RestoreState state = RestoreState.of(report);
         PlanHeader header = report.plan().header();
         var commands = new ArrayList<String>();
@@ -222,11 +221,10 @@ final class RestoreText implements RestoreOutput {
         }
         boolean holdsBack = header.hasNote(RestoreMessage.OBJECTS_HELD_BACK);
         if (consequences.leavesStopped() && !holdsBack) {
-            commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_START, withoutRepository));
+            commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_START, withRepository));
         }
         if (holdsBack || consequences.holdsBack()) {
-            String stopped =
-                    header.starts().map(id -> followUp.globals().followUp(id)).orElse(withoutRepository);
+            String stopped = header.starts().map(followUp::with).orElse(withRepository);
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_FORCE, stopped));
         }
         if (wrote(report) && !consequences.rulesOutUndo()) {
