@@ -78,7 +78,7 @@ class ArchiveClassesTest {
     @ParameterizedTest
     @CsvSource({"GLACIER, ARCHIVED", "DEEP_ARCHIVE, RESTORED"})
     void aNewSnapshotNeedsNoArchivedPack(String storageClass, Access access) throws IOException {
-        WrittenSnapshot old = first();
+        var _ = first();
         List<String> packs = objects("data");
         archive.transition(packs, storageClass, access);
 
