@@ -50,7 +50,7 @@ class IndexRepairTest {
         place = directory.resolve("repository");
         restic = Restic.on(place, Play.PASSPHRASE);
         try (Repository repository = Play.init(place)) {
-            WrittenSnapshot first = Play.save(repository, tree);
+            var _ = Play.save(repository, tree);
             Files.write(tree.resolve("more"), FileTree.noise(new Random(2), 800_000));
             written = Play.save(repository, tree);
         }
