@@ -11,6 +11,7 @@ import dev.jangada.restore.RestoreFolder;
 import dev.jangada.restore.RestoreProgress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The PVCs whose data a resumed restore would replace, although it may be newer than the user's confirmation. New volumes are not among
@@ -61,20 +62,21 @@ public record OutdatedWrites(List<ObjectKey> takenOver, List<ObjectKey> used) {
     }
 
     /**
-     * The PVCs that a restore overwrites, if all of them have been deleted and created again. It then has nothing left to finish or to undo.
+     * The PVCs of a restore that only overwrites volumes, if all have been deleted and created again. It then has nothing left to finish or to undo.
      *
      * @throws dev.jangada.problem.Problem if the cluster cannot be read
      */
     public static List<ObjectKey> allReplaced(Plan plan, ObjectSource cluster) {
-        var all = new ArrayList<PlanEntry>();
+        var replaced = new ArrayList<ObjectKey>();
+        var hasOtherWork = new AtomicBoolean();
         plan.entries((entry, _) -> {
-            if (entry.has(PlannedData.Use.OVERWRITE)) {
-                all.add(entry);
+            if (entry.has(PlannedData.Use.OVERWRITE) && isReplaced(entry, cluster)) {
+                replaced.add(entry.target());
+            } else {
+                hasOtherWork.set(true);
             }
         });
-        return all.stream().allMatch(entry -> isReplaced(entry, cluster))
-                ? all.stream().map(PlanEntry::target).toList()
-                : List.of();
+        return hasOtherWork.get() ? List.of() : replaced;
     }
 
     private static boolean isReplaced(PlanEntry entry, ObjectSource cluster) {
