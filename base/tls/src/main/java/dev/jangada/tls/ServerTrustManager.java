@@ -1,5 +1,6 @@
 package dev.jangada.tls;
 
+import dev.jangada.problem.NameList;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.InvalidAlgorithmParameterException;
@@ -273,8 +274,7 @@ public final class ServerTrustManager extends X509ExtendedTrustManager {
                             name.getFirst().equals(DNS_NAME) || name.getFirst().equals(IP_ADDRESS))
                     .map(name -> String.valueOf(name.get(1)))
                     .toList();
-            return String.join(", ", names.stream().limit(NAMES_TOLD).toList())
-                    + (names.size() > NAMES_TOLD ? " …" : "");
+            return NameList.of(names, NAMES_TOLD);
         } catch (CertificateParsingException e) {
             return "";
         }

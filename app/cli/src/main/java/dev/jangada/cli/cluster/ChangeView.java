@@ -26,6 +26,7 @@ import dev.jangada.operations.install.ChangeListener;
 import dev.jangada.operations.install.HealthReport;
 import dev.jangada.operations.install.Sweep;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Severity;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +36,6 @@ import java.util.Optional;
 
 /** Shows a change of a cluster on the terminal, and asks its questions. */
 final class ChangeView implements ChangeListener, AutoCloseable {
-
-    private static final int MAX_NAMES = 5;
 
     private final Jangada jangada;
     private final Terminal terminal;
@@ -160,9 +159,10 @@ final class ChangeView implements ChangeListener, AutoCloseable {
                 .toList();
         String ready =
                 terminal.text(ClusterMessage.READY, all.size() - notReady.size(), Math.max(expected, all.size()));
-        String names = String.join(", ", notReady.stream().limit(MAX_NAMES).toList())
-                + (notReady.size() > MAX_NAMES ? " …" : "");
-        return notReady.isEmpty() ? ready : ready + " " + terminal.text(ClusterMessage.NOT_READY, names);
+
+        return notReady.isEmpty()
+                ? ready
+                : ready + " " + terminal.text(ClusterMessage.NOT_READY, NameList.of(notReady));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.jangada.kubespray.run.ClusterRuns;
 import dev.jangada.kubespray.run.RunReport;
 import dev.jangada.kubespray.run.RunReport.Failure;
 import dev.jangada.kubespray.run.RunState;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.PrintedTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import java.util.Optional;
 final class RunText {
 
     private static final int SLOWEST = 5;
-    private static final int MOST_NAMES = 5;
     private static final Duration SLOW = Duration.ofSeconds(10);
     private static final List<String> COUNTS =
             List.of("ok", "changed", "unreachable", "failures", "rescued", "ignored");
@@ -103,12 +103,7 @@ final class RunText {
                         new Failure("", failure.task(), failure.message(), failure.isUnreachable()),
                         _ -> new ArrayList<>())
                 .add(failure.host()));
-        hosts.forEach((failure, names) -> terminal.paragraph(sentence(
-                terminal,
-                names.size() <= MOST_NAMES
-                        ? String.join(", ", names)
-                        : String.join(", ", names.subList(0, MOST_NAMES)) + " … (" + names.size() + ")",
-                failure)));
+        hosts.forEach((failure, names) -> terminal.paragraph(sentence(terminal, NameList.of(names), failure)));
     }
 
     /** A task that has failed on some hosts. */

@@ -5,6 +5,7 @@ import dev.jangada.hosts.facts.HostCertificate;
 import dev.jangada.hosts.facts.HostFacts;
 import dev.jangada.hosts.facts.Memory;
 import dev.jangada.hosts.inventory.Host;
+import dev.jangada.problem.NameList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -171,11 +172,8 @@ final class HostFindings {
         if (certificates.isEmpty()) {
             return;
         }
-        String files = certificates.stream()
-                        .limit(MOST_NAMES)
-                        .map(HostCertificate::file)
-                        .collect(Collectors.joining(", "))
-                + (certificates.size() > MOST_NAMES ? " …" : "");
+        String files =
+                NameList.of(certificates.stream().map(HostCertificate::file).toList(), MOST_NAMES);
         Instant first = certificates.stream()
                 .map(HostCertificate::ends)
                 .min(Instant::compareTo)

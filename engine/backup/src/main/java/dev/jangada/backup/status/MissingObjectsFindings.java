@@ -6,6 +6,7 @@ import dev.jangada.backup.incident.LastGoodMoment;
 import dev.jangada.backup.status.StatusRequest.NextCommand;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ final class MissingObjectsFindings {
         return Optional.of(StatusFinding.of(
                         type,
                         names.size(),
-                        StatusEvaluator.some(names),
+                        NameList.of(names),
                         source,
                         time,
                         next.line("jangada", "restore", "--from", source, "-n", String.join(",", names)),
@@ -135,7 +136,7 @@ final class MissingObjectsFindings {
     private static StatusFinding note(FindingType type, Group group, String command) {
         List<String> names = group.names();
         return StatusFinding.of(
-                type, names.size(), StatusEvaluator.some(names), group.source(), group.time(), command, group.remark());
+                type, names.size(), NameList.of(names), group.source(), group.time(), command, group.remark());
     }
 
     private StatusFinding objects() {
@@ -154,9 +155,9 @@ final class MissingObjectsFindings {
         return StatusFinding.of(
                         FindingType.OBJECTS_GONE,
                         missing.objects(),
-                        StatusEvaluator.some(kinds),
+                        NameList.of(kinds),
                         namespaces.size(),
-                        StatusEvaluator.some(namespaces),
+                        NameList.of(namespaces),
                         compared.sourceName(),
                         StatusEvaluator.seconds(compared.time()),
                         next.line("jangada", "diff", compared.sourceName(), "live"),

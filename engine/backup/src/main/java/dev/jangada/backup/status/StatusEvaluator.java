@@ -16,6 +16,7 @@ import dev.jangada.etcd.client.EtcdClient;
 import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import java.time.Duration;
@@ -35,7 +36,6 @@ import java.util.stream.Stream;
 final class StatusEvaluator {
 
     private static final Duration SEND_TIMEOUT = Duration.ofMinutes(10);
-    private static final int MOST_NAMES = 5;
 
     /** An operation that was started earlier is unlikely to be running. */
     private static final Duration MAX_OPERATION_TIME = Duration.ofDays(1);
@@ -74,12 +74,6 @@ final class StatusEvaluator {
 
     private void add(NextStep step, FindingType type, Object... arguments) {
         findings.add(StatusFinding.of(type, arguments).with(step));
-    }
-
-    /** The first few of some names. */
-    static String some(List<String> names) {
-        return String.join(", ", names.subList(0, Math.min(names.size(), MOST_NAMES)))
-                + (names.size() > MOST_NAMES ? " …" : "");
     }
 
     /** Reports an unfinished recovery. Call it first: it explains the findings about what it has stopped. */
@@ -185,7 +179,7 @@ final class StatusEvaluator {
         if (bad == 0) {
             return;
         }
-        String names = some(api.notReady());
+        String names = NameList.of(api.notReady());
         if (bad == api.nodes()) {
             add(FindingType.NO_NODE_READY, bad, names);
         } else {
@@ -257,7 +251,7 @@ final class StatusEvaluator {
             add(
                     FindingType.VOLUMES_NOT_SET_UP,
                     names.size(),
-                    some(names),
+                    NameList.of(names),
                     order.next().line("jangada", "setup"));
         }
     }
@@ -480,7 +474,10 @@ final class StatusEvaluator {
         try {
             List<String> pods = order.setup().pendingHooks().apply(clusterUid);
             if (!pods.isEmpty()) {
-                add(FindingType.POST_HOOK_PENDING, some(pods), order.next().line("jangada", "backup", "create"));
+                add(
+                        FindingType.POST_HOOK_PENDING,
+                        NameList.of(pods),
+                        order.next().line("jangada", "backup", "create"));
             }
         } catch (Problem unreadable) {
             add(FindingType.POST_HOOKS_UNKNOWN, unreadable);
@@ -569,7 +566,7 @@ final class StatusEvaluator {
                 new NextStep.OpenBackup(suspect.orElse(failed.getFirst())),
                 FindingType.VERIFICATION_FAILED,
                 failed.size(),
-                some(failed.stream().map(backup -> backup.id().brief()).toList()),
+                NameList.of(failed.stream().map(backup -> backup.id().brief()).toList()),
                 advice);
     }
 

@@ -4,6 +4,7 @@ import static dev.jangada.backup.status.StatusEvaluator.seconds;
 
 import dev.jangada.backup.status.StatusRequest.NextCommand;
 import dev.jangada.problem.ByteSize;
+import dev.jangada.problem.NameList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ final class VolumeFindings {
             findings.add(StatusFinding.of(
                     FindingType.VOLUME_GAPS,
                     volumes.gaps().size(),
-                    StatusEvaluator.some(List.copyOf(volumes.gaps().keySet())),
+                    NameList.of(volumes.gaps().keySet()),
                     volumes.gaps().firstEntry().getValue(),
                     next.line("jangada", "volumes", "list")));
         }
@@ -42,8 +43,7 @@ final class VolumeFindings {
                     FindingType.VOLUMES_APART,
                     volumes.apart().firstEntry().getValue(),
                     volumes.apart().size() - 1,
-                    StatusEvaluator.some(
-                            volumes.apart().keySet().stream().skip(1).toList())));
+                    NameList.of(volumes.apart().keySet().stream().skip(1).toList())));
         }
         volumes.images()
                 .flatMap(VolumeStatus.Images::gaps)
@@ -75,7 +75,7 @@ final class VolumeFindings {
                     missed.getFirst().every(),
                     seconds(missed.getFirst().newest().orElseThrow()),
                     missed.size() - 1,
-                    StatusEvaluator.some(missed.stream()
+                    NameList.of(missed.stream()
                             .skip(1)
                             .map(VolumeStatus.Interval::volume)
                             .toList()),
@@ -101,7 +101,7 @@ final class VolumeFindings {
 
     private static StatusFinding unprotected(VolumeStatus volumes, NextCommand next) {
         int count = volumes.unprotected().size();
-        String names = StatusEvaluator.some(List.copyOf(volumes.unprotected().keySet()));
+        String names = NameList.of(volumes.unprotected().keySet());
         return volumes.unprotected()
                 .firstEntry()
                 .getValue()

@@ -1,8 +1,8 @@
 package dev.jangada.backup.status;
 
 import dev.jangada.backup.metrics.PrometheusText;
-import dev.jangada.backup.verify.OpenDamage;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ public record WalStatus(List<Database> databases, boolean isUnreported, List<Str
             findings.add(StatusFinding.of(FindingType.WAL_NEEDS_RESTART));
         }
         if (!couldBeFollowed.isEmpty()) {
-            findings.add(StatusFinding.of(FindingType.WAL_NOT_SET_UP, OpenDamage.some(couldBeFollowed)));
+            findings.add(StatusFinding.of(FindingType.WAL_NOT_SET_UP, NameList.of(couldBeFollowed)));
         }
         return findings;
     }

@@ -2,6 +2,7 @@ package dev.jangada.backup.verify;
 
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.backend.FileKind;
 import dev.jangada.repository.check.ArchivedData;
@@ -71,6 +72,6 @@ public record ArchivedPacks(long count, long bytes, SortedSet<String> classes) {
                 classes.size(),
                 String.join(", ", classes),
                 backups.size(),
-                OpenDamage.some(backups));
+                NameList.of(backups));
     }
 }

@@ -4,6 +4,7 @@ import dev.jangada.backup.format.Backup;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.backend.FileKind;
@@ -157,13 +158,6 @@ public record OpenDamage(Set<KnownDamage.Loss> losses) {
         };
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(LocalizedMessage.of(message, names.size(), some(names)));
-    }
-
-    /** The first few of some names. */
-    public static String some(List<String> names) {
-        return names.stream()
-                .limit(MAX_NAMED)
-                .collect(Collectors.joining(", ", "", names.size() > MAX_NAMED ? ", …" : ""));
+                : Optional.of(LocalizedMessage.of(message, names.size(), NameList.of(names)));
     }
 }

@@ -9,6 +9,7 @@ import dev.jangada.backup.format.TrustedTime;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.repository.RepositoryLocation;
@@ -183,7 +184,7 @@ public record VanishedSnapshots(
     }
 
     private static Optional<LocalizedMessage> part(Message message, long count, List<String> names) {
-        return count <= 0 ? Optional.empty() : Optional.of(LocalizedMessage.of(message, count, OpenDamage.some(names)));
+        return count <= 0 ? Optional.empty() : Optional.of(LocalizedMessage.of(message, count, NameList.of(names)));
     }
 
     /** Pinned and tagged backups come first, because only a few are named. */

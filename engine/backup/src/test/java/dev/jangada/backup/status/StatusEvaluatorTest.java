@@ -86,7 +86,8 @@ class StatusEvaluatorTest {
         assertThat(codes(nodes(3, List.of("b")))).containsExactly("degraded nodes-not-ready");
         assertThat(codes(nodes(2, List.of("a", "b")))).containsExactly("down no-node-ready");
         StatusEvaluator many = nodes(9, List.of("a", "b", "c", "d", "e", "f", "g"));
-        assertThat(many.worstFirst().getFirst().sentence()).hasMessage("7 of 9 nodes are not ready: a, b, c, d, e ….");
+        assertThat(many.worstFirst().getFirst().sentence())
+                .hasMessage("7 of 9 nodes are not ready: a, b, c, d, e (+2).");
     }
 
     private StatusEvaluator nodes(int all, List<String> notReady) {

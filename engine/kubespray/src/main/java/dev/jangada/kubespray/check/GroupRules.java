@@ -8,6 +8,7 @@ import dev.jangada.hosts.inventory.KubesprayInventory;
 import dev.jangada.hosts.inventory.ansible.AnsibleInventory;
 import dev.jangada.kube.model.SpellingSuggestion;
 import dev.jangada.kubespray.cluster.PlannedCluster;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Severity;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -97,15 +98,14 @@ final class GroupRules {
             if (!missed.isEmpty()) {
                 SpellingSuggestion.of(group.toLowerCase(Locale.ROOT), ROLE_GROUPS.stream())
                         .ifPresent(meant -> {
-                            findings.add(
-                                    Finding.of(WARNING, Rule.MISSPELLED_GROUP, group, meant, HostRules.some(missed))
-                                            .in(ansible.fileOf(missed.getFirst())));
+                            findings.add(Finding.of(WARNING, Rule.MISSPELLED_GROUP, group, meant, NameList.of(missed))
+                                    .in(ansible.fileOf(missed.getFirst())));
                             missed.forEach(idle::remove);
                         });
             }
         });
         if (!idle.isEmpty()) {
-            findings.add(Finding.of(WARNING, Rule.HOST_WITHOUT_ROLE, HostRules.some(List.copyOf(idle)))
+            findings.add(Finding.of(WARNING, Rule.HOST_WITHOUT_ROLE, NameList.of(idle))
                     .in(ansible.fileOf(idle.getFirst())));
         }
     }
@@ -124,7 +124,7 @@ final class GroupRules {
                 return;
             }
         } else if (!Set.copyOf(group).equals(Set.copyOf(members))) {
-            findings.add(Finding.of(WARNING, Rule.ETCD_GROUP_NOT_USED, HostRules.some(members), HostRules.some(group)));
+            findings.add(Finding.of(WARNING, Rule.ETCD_GROUP_NOT_USED, NameList.of(members), NameList.of(group)));
         }
         // Kubespray counts the hosts of the group, even if kubeadm runs etcd elsewhere.
         int counted = group.isEmpty() ? members.size() : group.size();

@@ -9,6 +9,7 @@ import dev.jangada.hosts.inventory.ansible.HostVariables;
 import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.cluster.VariableValues;
 import dev.jangada.kubespray.network.AddressRange;
+import dev.jangada.problem.NameList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,8 +41,6 @@ final class HostRules {
             List.of("ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args");
 
     private static final Pattern NO_KEY_CHECK = Pattern.compile("(?i)StrictHostKeyChecking[= ]+[\"']?(?:no|off)\\b");
-
-    private static final int MOST_NAMES = 5;
 
     private HostRules() {}
 
@@ -77,7 +76,7 @@ final class HostRules {
                     .filter(host -> !host.equals(member) && host.contains(member))
                     .toList();
             if (!others.isEmpty()) {
-                findings.add(Finding.on(member, WARNING, Rule.CONTAINED_HOST_NAME, member, some(others)));
+                findings.add(Finding.on(member, WARNING, Rule.CONTAINED_HOST_NAME, member, NameList.of(others)));
             }
         }
     }
@@ -173,14 +172,7 @@ final class HostRules {
     private static void all(List<String> hosts, Predicate<String> applies, Rule rule, List<Finding> findings) {
         List<String> found = hosts.stream().filter(applies).toList();
         if (!found.isEmpty()) {
-            findings.add(Finding.of(WARNING, rule, some(found)));
+            findings.add(Finding.of(WARNING, rule, NameList.of(found)));
         }
-    }
-
-    /** A list of names that fits into a sentence. */
-    static String some(List<String> names) {
-        return names.size() <= MOST_NAMES
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, MOST_NAMES)) + " … (" + names.size() + ")";
     }
 }

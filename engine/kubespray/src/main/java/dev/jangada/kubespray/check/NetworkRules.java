@@ -9,6 +9,7 @@ import dev.jangada.kubespray.cluster.PlannedCluster;
 import dev.jangada.kubespray.cluster.VariableValues;
 import dev.jangada.kubespray.network.AddressRange;
 import dev.jangada.kubespray.network.PrivateNetworks;
+import dev.jangada.problem.NameList;
 import dev.jangada.settings.NetworkSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -112,7 +113,7 @@ final class NetworkRules {
             requireOutsideNetworks("metallb_config", pool);
             List<String> hosts = hostsIn(pool);
             if (!hosts.isEmpty()) {
-                findings.add(Finding.of(ERROR, Rule.HOST_IN_POOL, pool, HostRules.some(hosts))
+                findings.add(Finding.of(ERROR, Rule.HOST_IN_POOL, pool, NameList.of(hosts))
                         .about("metallb_config", cluster.values()));
             }
         }

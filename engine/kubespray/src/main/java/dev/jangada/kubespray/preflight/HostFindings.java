@@ -3,6 +3,7 @@ package dev.jangada.kubespray.preflight;
 import dev.jangada.kubespray.check.Finding;
 import dev.jangada.problem.LocalizedMessage;
 import dev.jangada.problem.Message;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Severity;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,7 +58,7 @@ public final class HostFindings {
         hosts.forEach((key, unique) -> {
             List<String> names = List.copyOf(unique);
             var arguments = new ArrayList<Object>();
-            arguments.add(some(names));
+            arguments.add(NameList.of(names, MOST_NAMES));
             arguments.addAll(key.arguments());
             findings.add(new Finding(
                     key.severity(),
@@ -66,11 +67,5 @@ public final class HostFindings {
         });
         findings.sort(Comparator.comparing(Finding::severity).reversed());
         return findings;
-    }
-
-    private static String some(List<String> names) {
-        return names.size() <= MOST_NAMES
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, MOST_NAMES)) + " … (" + names.size() + ")";
     }
 }

@@ -3,6 +3,7 @@ package dev.jangada.operations.drill;
 import dev.jangada.backup.evidence.WorkloadRecord;
 import dev.jangada.kube.model.Glob;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.settings.DrillSettings;
 import java.time.Instant;
@@ -77,9 +78,7 @@ public record WorkloadChoice(List<Glob> names) {
                         DrillOperationMessage.UNKNOWN_WORKLOAD,
                         name.toString(),
                         all.size(),
-                        all.stream()
-                                .limit(MAX_LISTED)
-                                .collect(Collectors.joining(", ", "", all.size() > MAX_LISTED ? ", ..." : "")));
+                        NameList.of(all, MAX_LISTED));
             }
         }
     }

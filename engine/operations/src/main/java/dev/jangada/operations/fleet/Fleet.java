@@ -4,6 +4,7 @@ import dev.jangada.operations.access.FleetMember;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import dev.jangada.settings.Settings;
@@ -210,8 +211,6 @@ public final class Fleet {
     }
 
     static String names(List<String> all) {
-        return all.size() > MAX_NAMES_IN_MESSAGE
-                ? String.join(", ", all.subList(0, MAX_NAMES_IN_MESSAGE)) + ", ..."
-                : String.join(", ", all);
+        return NameList.of(all, MAX_NAMES_IN_MESSAGE);
     }
 }

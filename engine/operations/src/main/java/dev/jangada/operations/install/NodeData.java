@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.kube.model.Json;
 import dev.jangada.kubespray.run.RunningObjects;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.volumes.mount.VolumeSource;
 import dev.jangada.volumes.store.VolumeMethod;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * The PVCs whose data is on the disks of the nodes that a change affects.
@@ -89,7 +89,8 @@ record NodeData(NavigableSet<VolumeName> claims, Optional<Problem> unknown, bool
      */
     void requireNoneDestroyed() {
         if (isDestroyed && !claims.isEmpty()) {
-            throw new Problem(ExitCode.REFUSED, ChangeMessage.NODE_DATA_WITHOUT_BACKUPS, names(claims));
+            throw new Problem(
+                    ExitCode.REFUSED, ChangeMessage.NODE_DATA_WITHOUT_BACKUPS, NameList.of(claims, MAX_NAMED));
         }
     }
 
@@ -100,7 +101,10 @@ record NodeData(NavigableSet<VolumeName> claims, Optional<Problem> unknown, bool
                 .ifPresent(why -> warnings.add(new Problem(ExitCode.DONE, ChangeWarning.NODE_DATA_UNKNOWN, why)));
         if (!claims.isEmpty()) {
             warnings.add(new Problem(
-                    ExitCode.DONE, ChangeWarning.NODE_DATA_NOT_BACKED_UP, names(claims), isDestroyed ? 1 : 0));
+                    ExitCode.DONE,
+                    ChangeWarning.NODE_DATA_NOT_BACKED_UP,
+                    NameList.of(claims, MAX_NAMED),
+                    isDestroyed ? 1 : 0));
         }
         return warnings;
     }
@@ -131,20 +135,14 @@ record NodeData(NavigableSet<VolumeName> claims, Optional<Problem> unknown, bool
             }
         }
         if (isDestroyed && !lacking.isEmpty()) {
-            throw new Problem(ExitCode.REFUSED, ChangeMessage.NODE_DATA_AT_RISK, names(lacking), plan);
+            throw new Problem(ExitCode.REFUSED, ChangeMessage.NODE_DATA_AT_RISK, NameList.of(lacking, MAX_NAMED), plan);
         }
         var warnings = new ArrayList<>(new NodeData(lacking, unknown, isDestroyed).withoutBackup());
         failed.removeAll(lacking);
         if (!failed.isEmpty()) {
-            warnings.add(new Problem(ExitCode.DONE, ChangeWarning.VOLUMES_NOT_IN_BACKUP, names(failed)));
+            warnings.add(
+                    new Problem(ExitCode.DONE, ChangeWarning.VOLUMES_NOT_IN_BACKUP, NameList.of(failed, MAX_NAMED)));
         }
         return warnings;
-    }
-
-    private static String names(NavigableSet<VolumeName> claims) {
-        return claims.stream()
-                .limit(MAX_NAMED)
-                .map(VolumeName::toString)
-                .collect(Collectors.joining(", ", "", claims.size() > MAX_NAMED ? ", … (" + claims.size() + ")" : ""));
     }
 }

@@ -7,12 +7,12 @@ import dev.jangada.kube.cluster.storage.ClusterStorage;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.volumes.PlannedVolume;
 import dev.jangada.recovery.volumes.VolumeAction;
 import dev.jangada.recovery.volumes.VolumeFindings;
 import dev.jangada.volumes.exec.RestoreHooks;
-import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.mount.FoundDirectory;
 import dev.jangada.volumes.mount.NodeHost;
 import dev.jangada.volumes.restore.BoundVolume;
@@ -88,7 +88,7 @@ final class LostVolumeSurvey {
                         TreeMap::new,
                         Collectors.mapping(volume -> volume.name().toString(), Collectors.toList())))
                 .forEach((command, names) -> warnings.add(
-                        LocalizedMessage.of(RecoveryWarning.STORAGE_ON_HOSTS, MissingVolumes.some(names), command)));
+                        LocalizedMessage.of(RecoveryWarning.STORAGE_ON_HOSTS, NameList.of(names), command)));
     }
 
     private void add(String node, List<BoundVolume> onNode) {
@@ -200,8 +200,8 @@ final class LostVolumeSurvey {
             // etcd starts all workloads, so none can be kept from running on such data.
             Set<VolumeName> bad = isForced ? Set.of() : source.flaws(written).keySet();
             if (!bad.isEmpty()) {
-                obstacles.add(RecoveryWarning.BAD_VOLUME_DATA.of(MissingVolumes.some(
-                        bad.stream().map(VolumeName::toString).toList())));
+                obstacles.add(RecoveryWarning.BAD_VOLUME_DATA.of(
+                        NameList.of(bad.stream().map(VolumeName::toString).toList())));
             }
             warnings.addAll(UnfitCopies.warnings(source.store(), written));
         }

@@ -13,6 +13,7 @@ import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.operations.source.SourceWarning;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.restore.PlannedData;
 import dev.jangada.restore.Reason;
@@ -22,7 +23,6 @@ import dev.jangada.restore.RestoredKinds;
 import dev.jangada.restore.data.PvcSets;
 import dev.jangada.restore.plan.OverwritePlanner;
 import dev.jangada.restore.plan.OverwritePlanner.Overwrite;
-import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
 import dev.jangada.volumes.restore.VolumeRestoreWarning;
 import dev.jangada.volumes.store.Origin;
@@ -101,7 +101,7 @@ final class OverwriteDraft {
                         ExitCode.REFUSED,
                         VolumeRestoreMessage.REPLICAS_LACK_BACKUP,
                         workload.key().path(),
-                        MissingVolumes.some(lacking),
+                        NameList.of(lacking),
                         command(Stream.concat(stored.stream(), Stream.of("--force"))
                                 .toList()));
             }
@@ -231,7 +231,7 @@ final class OverwriteDraft {
             throw new Problem(
                     ExitCode.REFUSED,
                     VolumeRestoreWarning.SERVER_VOLUME_LEFT_OUT,
-                    MissingVolumes.some(rest.stream().map(VolumeName::toString).toList()),
+                    NameList.of(rest.stream().map(VolumeName::toString).toList()),
                     forcedCommand());
         }
     }
@@ -259,7 +259,7 @@ final class OverwriteDraft {
         if (!older.isEmpty()) {
             notes.add(Reason.of(
                     RestoreMessage.DATA_SET_APART,
-                    MissingVolumes.some(older),
+                    NameList.of(older),
                     newest.name().toString(),
                     cluster.hints().command("jangada", "volumes", "list", older.getFirst())));
         }
@@ -279,9 +279,9 @@ final class OverwriteDraft {
                 ? Reason.of(
                         RestoreMessage.DATA_OTHER_REPLICAS,
                         name,
-                        MissingVolumes.some(others),
+                        NameList.of(others),
                         command(List.of("--workload", "statefulset/" + workload.name())))
-                : Reason.of(RestoreMessage.DATA_REPLICAS_WITHOUT_BACKUP, name, MissingVolumes.some(lacking));
+                : Reason.of(RestoreMessage.DATA_REPLICAS_WITHOUT_BACKUP, name, NameList.of(lacking));
         // Single files beside no database are not what replicas exchange.
         boolean isReplicated = overwrites.getFirst().data().paths().isEmpty()
                 || backups.getFirst().summary().database().isPresent();

@@ -10,6 +10,7 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.source.SourceMessage;
 import dev.jangada.operations.source.SourceVolumes;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.restore.Plan;
 import dev.jangada.restore.PlanEntry;
@@ -23,7 +24,6 @@ import dev.jangada.restore.VolumeBackups;
 import dev.jangada.restore.data.VolumeUsers;
 import dev.jangada.volumes.database.DatabaseWarning;
 import dev.jangada.volumes.exec.RestoreHooks;
-import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.pause.PauseWarning;
 import dev.jangada.volumes.restore.UnfitCopies;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
@@ -170,8 +170,7 @@ final class SourceData implements VolumeBackups {
                 .map(ObjectKey::path)
                 .toList();
         if (!leftOut.isEmpty()) {
-            throw new Problem(
-                    ExitCode.REFUSED, VolumeRestoreWarning.SERVER_VOLUME_SURVIVES, MissingVolumes.some(leftOut));
+            throw new Problem(ExitCode.REFUSED, VolumeRestoreWarning.SERVER_VOLUME_SURVIVES, NameList.of(leftOut));
         }
         Map<VolumeName, List<Problem>> flaws = volumes.flaws(written);
         if (!flaws.isEmpty()) {
@@ -186,8 +185,7 @@ final class SourceData implements VolumeBackups {
                 : new Problem(
                         ExitCode.REFUSED,
                         SourceMessage.BAD_DATA_REFUSED,
-                        MissingVolumes.some(
-                                volumes.stream().map(VolumeName::toString).toList()),
+                        NameList.of(volumes.stream().map(VolumeName::toString).toList()),
                         flaw,
                         forced);
     }
@@ -276,7 +274,7 @@ final class SourceData implements VolumeBackups {
                     });
         }
         if (!empty.isEmpty()) {
-            notes.add(Reason.of(RestoreMessage.DATA_ONLY_IN_DUMP, MissingVolumes.some(empty)));
+            notes.add(Reason.of(RestoreMessage.DATA_ONLY_IN_DUMP, NameList.of(empty)));
         }
         return notes;
     }
@@ -300,7 +298,7 @@ final class SourceData implements VolumeBackups {
                         : Reason.of(
                                 RestoreMessage.DATA_OTHER_REPLICAS,
                                 workload.key().path(),
-                                MissingVolumes.some(replicas.stream()
+                                NameList.of(replicas.stream()
                                         .filter(other -> !other.writesData())
                                         .map(PlanEntry::name)
                                         .toList()),

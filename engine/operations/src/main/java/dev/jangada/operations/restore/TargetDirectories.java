@@ -7,13 +7,13 @@ import dev.jangada.kube.cluster.storage.StorageLocation;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.operations.Cluster;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.restore.NodeDirectories;
 import dev.jangada.restore.Plan;
 import dev.jangada.restore.RestoreOptions;
 import dev.jangada.restore.consequence.Consequence;
 import dev.jangada.restore.consequence.ConsequenceType;
-import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.mount.FoundDirectory;
 import dev.jangada.volumes.mount.NodeHosts;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ final class TargetDirectories implements NodeDirectories, AutoCloseable {
             }
         });
         if (!lost.isEmpty()) {
-            throw new Problem(ExitCode.REFUSED, ApplyWarning.DIRECTORIES_LOST, MissingVolumes.some(lost), resume);
+            throw new Problem(ExitCode.REFUSED, ApplyWarning.DIRECTORIES_LOST, NameList.of(lost), resume);
         }
     }
 

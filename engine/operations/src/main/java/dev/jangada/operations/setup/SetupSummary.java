@@ -12,6 +12,7 @@ import dev.jangada.operations.repository.contents.DrillSetup;
 import dev.jangada.operations.setup.HostProbe.Result;
 import dev.jangada.operations.setup.SetupRequest.Timer;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.RepositoryLocation;
 import dev.jangada.settings.RetentionSettings;
@@ -146,7 +147,7 @@ public final class SetupSummary {
                 .toList();
         return names.isEmpty()
                 ? off(Layer.HOST_FILES, limit(), SetupMessage.NEEDS_SSH)
-                : on(Layer.HOST_FILES, SetupMessage.HOSTS, names.size(), abridged(names));
+                : on(Layer.HOST_FILES, SetupMessage.HOSTS, names.size(), NameList.of(names));
     }
 
     private Row volumes() {
@@ -242,7 +243,7 @@ public final class SetupSummary {
         if (failed.size() > MAX_LISTED) {
             gaps.add(LocalizedMessage.of(
                     SetupMessage.MORE_HOSTS,
-                    abridged(failed.stream()
+                    NameList.of(failed.stream()
                             .skip(MAX_LISTED)
                             .map(result -> result.host().name())
                             .toList())));
@@ -255,14 +256,15 @@ public final class SetupSummary {
         }
         copies.failures().forEach((name, why) -> gaps.add(LocalizedMessage.of(SetupMessage.COPY_UNUSABLE, name, why)));
         if (!hosts.notInInventory().isEmpty()) {
-            gaps.add(LocalizedMessage.of(SetupMessage.NOT_IN_INVENTORY, abridged(hosts.notInInventory())));
+            gaps.add(LocalizedMessage.of(SetupMessage.NOT_IN_INVENTORY, NameList.of(hosts.notInInventory())));
         }
         volumes.survey()
                 .map(survey -> survey.plan().gaps())
                 .filter(list -> !list.isEmpty())
                 .ifPresent(list -> gaps.add(LocalizedMessage.of(
                         SetupMessage.VOLUME_GAPS,
-                        abridged(list.stream().map(gap -> gap.name().toString()).toList()),
+                        NameList.of(
+                                list.stream().map(gap -> gap.name().toString()).toList()),
                         list.getFirst().reason().localized())));
         return gaps;
     }
@@ -337,15 +339,10 @@ public final class SetupSummary {
         return names.entrySet().stream()
                 .map(group -> LocalizedMessage.of(
                         SetupMessage.UNPROTECTED,
-                        abridged(group.getValue()),
+                        NameList.of(group.getValue()),
                         group.getKey().stream()
                                 .reduce((one, next) -> LocalizedMessage.of(SetupMessage.SENTENCES, one, next))
                                 .orElseThrow()))
                 .toList();
-    }
-
-    private static String abridged(List<String> names) {
-        return String.join(", ", names.subList(0, Math.min(MAX_LISTED, names.size())))
-                + (names.size() > MAX_LISTED ? ", ..." : "");
     }
 }

@@ -2,8 +2,8 @@ package dev.jangada.operations.source;
 
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
-import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.restore.DatabaseMoments;
 import dev.jangada.volumes.restore.VolumeRestoreMessage;
 import dev.jangada.volumes.restore.VolumeRestoreWarning;
@@ -102,7 +102,7 @@ record ReplayNotes(SourceVolumes source, DatabaseMoments databases) {
                         VolumeRestoreWarning.FILES_BEHIND_WAL,
                         database.name().toString(),
                         Duration.between(oldest.time(), time).truncatedTo(ChronoUnit.MINUTES),
-                        MissingVolumes.some(older.stream()
+                        NameList.of(older.stream()
                                 .map(other -> other.name().toString())
                                 .toList()),
                         plain));

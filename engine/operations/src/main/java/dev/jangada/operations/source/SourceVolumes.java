@@ -13,11 +13,11 @@ import dev.jangada.operations.repository.catalog.RepositoryCatalog;
 import dev.jangada.problem.ByteSize;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.Repository;
 import dev.jangada.restore.StoredData;
 import dev.jangada.volumes.images.StoredImages;
-import dev.jangada.volumes.maintenance.MissingVolumes;
 import dev.jangada.volumes.restore.DatabaseMoments;
 import dev.jangada.volumes.restore.NeededDumps;
 import dev.jangada.volumes.restore.NodeVolumes;
@@ -318,7 +318,7 @@ public record SourceVolumes(
                     ExitCode.DONE,
                     SourceWarning.VOLUME_DATA_MAY_BE_OLDER,
                     repository.location(),
-                    MissingVolumes.some(inherited)));
+                    NameList.of(inherited)));
         }
         flaws(volumes).values().stream().flatMap(List::stream).distinct().forEach(warnings::add);
         return warnings;

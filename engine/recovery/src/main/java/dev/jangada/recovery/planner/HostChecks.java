@@ -5,6 +5,7 @@ import dev.jangada.hosts.facts.EtcdRunner;
 import dev.jangada.hosts.facts.StaticPod;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.procedure.ProcedureMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.recovery.plan.PlanMessage;
 import dev.jangada.recovery.plan.PlanWarning;
 import dev.jangada.recovery.plan.PlannedMember;
@@ -102,15 +103,10 @@ record HostChecks(Survey survey, Choices choices, PlanNotes notes) {
                 .filter(file -> file.contains("/kubelet/pki/") || file.endsWith("/kubelet.conf"))
                 .toList();
         if (hasExpiredEtcdCertificate(host)) {
-            notes.obstacle(PlanMessage.EXPIRED, host.name(), list(host.expired()));
+            notes.obstacle(PlanMessage.EXPIRED, host.name(), NameList.of(host.expired(), MAX_LISTED_FILES));
         } else if (isRestarted && !ofKubelet.isEmpty()) {
-            notes.obstacle(PlanMessage.KUBELET_EXPIRED, host.name(), list(ofKubelet));
+            notes.obstacle(PlanMessage.KUBELET_EXPIRED, host.name(), NameList.of(ofKubelet, MAX_LISTED_FILES));
         }
-    }
-
-    private static String list(List<String> files) {
-        return files.stream().limit(MAX_LISTED_FILES).collect(Collectors.joining(", "))
-                + (files.size() > MAX_LISTED_FILES ? " (+" + (files.size() - MAX_LISTED_FILES) + ")" : "");
     }
 
     static boolean hasExpiredEtcdCertificate(HostSurvey host) {

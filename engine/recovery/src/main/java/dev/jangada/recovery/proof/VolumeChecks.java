@@ -1,18 +1,16 @@
 package dev.jangada.recovery.proof;
 
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.volumes.ImportedImages;
 import dev.jangada.recovery.volumes.RecoveredData;
 import dev.jangada.recovery.volumes.VolumeAction;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says whether the Pods of a recovered cluster have their data. */
 public final class VolumeChecks {
-
-    private static final int PVCS_NAMED = 5;
 
     private VolumeChecks() {}
 
@@ -25,12 +23,13 @@ public final class VolumeChecks {
         }
         List<String> empty = names(data, VolumeAction.SKIP, VolumeAction.NO_BACKUP);
         if (!empty.isEmpty()) {
-            checks.add(Check.failed(Check.Subject.VOLUMES, ProofMessage.VOLUMES_EMPTY, empty.size(), examples(empty)));
+            checks.add(
+                    Check.failed(Check.Subject.VOLUMES, ProofMessage.VOLUMES_EMPTY, empty.size(), NameList.of(empty)));
         }
         List<String> unknown = names(data, VolumeAction.UNCHECKED, VolumeAction.OTHER_STORAGE);
         if (!unknown.isEmpty()) {
             checks.add(Check.unknown(
-                    Check.Subject.VOLUMES, ProofMessage.VOLUMES_UNCHECKED, unknown.size(), examples(unknown)));
+                    Check.Subject.VOLUMES, ProofMessage.VOLUMES_UNCHECKED, unknown.size(), NameList.of(unknown)));
         }
         return checks;
     }
@@ -44,7 +43,7 @@ public final class VolumeChecks {
                     ProofMessage.IMAGES_IMPORTED,
                     images.count(),
                     images.alwaysPulling().size(),
-                    examples(images.alwaysPulling()),
+                    NameList.of(images.alwaysPulling()),
                     images.command()));
         }
         images.failures().stream()
@@ -68,11 +67,5 @@ public final class VolumeChecks {
                 .flatMap(action -> data.volumes(action).stream())
                 .map(RecoveredData.Volume::pvc)
                 .toList();
-    }
-
-    private static String examples(List<String> names) {
-        return names.stream()
-                .limit(PVCS_NAMED)
-                .collect(Collectors.joining(", ", "", names.size() > PVCS_NAMED ? ", …" : ""));
     }
 }

@@ -2,6 +2,7 @@ package dev.jangada.recovery.proof;
 
 import dev.jangada.hosts.ConnectedHost;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.recovery.proof.Check.Subject;
 import dev.jangada.recovery.proof.PodObserver.Observation;
@@ -142,8 +143,8 @@ public record WorkloadChecks(
         failure(ProofMessage.PODS_CANNOT_PULL, in(result.blocked(), State.CANNOT_PULL))
                 .ifPresent(checks::add);
         if (!result.unconfirmed().isEmpty()) {
-            checks.add(
-                    Check.unknown(Subject.WORKLOADS, ProofMessage.PODS_NOT_CONFIRMED, examples(result.unconfirmed())));
+            checks.add(Check.unknown(
+                    Subject.WORKLOADS, ProofMessage.PODS_NOT_CONFIRMED, NameList.of(result.unconfirmed(), PODS_NAMED)));
         }
         return checks;
     }
@@ -155,7 +156,7 @@ public record WorkloadChecks(
                     Subject.WORKLOADS,
                     message,
                     pods.size(),
-                    examples(names(pods)),
+                    NameList.of(names(pods), PODS_NAMED),
                     "kubectl describe pod -n " + first.pod().name().replace('/', ' '),
                     error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH)));
         });
@@ -169,11 +170,5 @@ public record WorkloadChecks(
 
     private static List<String> names(List<Observation> pods) {
         return pods.stream().map(seen -> seen.pod().name()).toList();
-    }
-
-    private static String examples(List<String> names) {
-        return names.stream()
-                .limit(PODS_NAMED)
-                .collect(Collectors.joining(", ", "", names.size() > PODS_NAMED ? ", …" : ""));
     }
 }

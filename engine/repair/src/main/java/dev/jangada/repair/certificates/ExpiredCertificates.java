@@ -3,6 +3,7 @@ package dev.jangada.repair.certificates;
 import dev.jangada.hosts.facts.HostCertificate;
 import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.repair.diagnosis.Cause;
 import dev.jangada.repair.diagnosis.Component;
 import dev.jangada.repair.diagnosis.Detector;
@@ -61,7 +62,7 @@ public final class ExpiredCertificates implements Detector {
         return Cause.of(
                 CERTIFICATES_EXPIRED,
                 hosts(expired),
-                LocalizedMessage.of(CertificateMessage.EXPIRED, expired.size(), Names.of(hosts(expired))),
+                LocalizedMessage.of(CertificateMessage.EXPIRED, expired.size(), NameList.of(hosts(expired))),
                 new Remedy.Repair(CertificateRepair.CODE, LocalizedMessage.of(CertificateMessage.EXPIRED_REMEDY)));
     }
 
@@ -72,7 +73,7 @@ public final class ExpiredCertificates implements Detector {
         return Cause.of(
                 CA_EXPIRED,
                 hosts(expired),
-                LocalizedMessage.of(CertificateMessage.CA_EXPIRED, files.size(), Names.of(files)),
+                LocalizedMessage.of(CertificateMessage.CA_EXPIRED, files.size(), NameList.of(files)),
                 new Remedy.Manual(LocalizedMessage.of(CertificateMessage.CA_EXPIRED_REMEDY)));
     }
 

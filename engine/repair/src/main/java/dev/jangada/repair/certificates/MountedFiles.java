@@ -1,6 +1,7 @@
 package dev.jangada.repair.certificates;
 
 import dev.jangada.hosts.facts.StaticPod;
+import dev.jangada.problem.NameList;
 import dev.jangada.repair.procedure.RepairDraft;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -89,7 +90,10 @@ final class MountedFiles {
     /** Adds a warning for each Pod that is not restarted. */
     void nameOthers() {
         hostsOfNamed.forEach((mounter, hosts) -> draft.warning(
-                CertificateWarning.POD_NOT_RESTARTED, mounter.pod(), Names.of(hosts), Names.ofFiles(mounter.files())));
+                CertificateWarning.POD_NOT_RESTARTED,
+                mounter.pod(),
+                NameList.of(hosts),
+                Names.ofFiles(mounter.files())));
     }
 
     private static List<String> mounted(

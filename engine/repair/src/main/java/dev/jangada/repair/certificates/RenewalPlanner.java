@@ -7,6 +7,7 @@ import dev.jangada.hosts.inventory.HostRole;
 import dev.jangada.hosts.pki.Authorities;
 import dev.jangada.hosts.procedure.HostConnections;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.repair.certificates.RenewalSelection.Change;
 import dev.jangada.repair.diagnosis.Component;
 import dev.jangada.repair.diagnosis.HostBackup;
@@ -141,7 +142,7 @@ final class RenewalPlanner {
         if (!backups.isEmpty()) {
             draft.warning(
                     CertificateWarning.KEY_FROM_BACKUP,
-                    Names.of(backups.values().stream().distinct().toList()));
+                    NameList.of(backups.values().stream().distinct().toList()));
         }
     }
 
@@ -160,7 +161,7 @@ final class RenewalPlanner {
         working.forEach(host -> renewAndRestart(List.of(host)));
         renewAndRestart(hosts(NodeCertificates::isWorker));
         if (!stopped.isEmpty()) {
-            draft.warning(CertificateWarning.RESTARTED_AT_ONCE, stopped.size(), Names.of(stopped));
+            draft.warning(CertificateWarning.RESTARTED_AT_ONCE, stopped.size(), NameList.of(stopped));
         }
         if (interruptsApi(components(working), stopped)) {
             draft.warning(CertificateWarning.NO_REDUNDANCY);

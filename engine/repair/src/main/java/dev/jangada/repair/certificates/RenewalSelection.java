@@ -5,6 +5,7 @@ import dev.jangada.hosts.pki.CertificateReissuer;
 import dev.jangada.hosts.pki.PkiFile;
 import dev.jangada.hosts.pki.ReissueReason;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -161,7 +162,7 @@ final class RenewalSelection {
         return LocalizedMessage.of(
                 reason.message(),
                 Names.ofFiles(affected.stream().map(InstalledCertificate::file).toList()),
-                Names.of(affected.stream()
+                NameList.of(affected.stream()
                         .map(InstalledCertificate::host)
                         .distinct()
                         .toList()),

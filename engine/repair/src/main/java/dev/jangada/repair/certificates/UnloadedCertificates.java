@@ -1,6 +1,7 @@
 package dev.jangada.repair.certificates;
 
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.repair.diagnosis.Cause;
 import dev.jangada.repair.diagnosis.Component;
 import dev.jangada.repair.diagnosis.Detector;
@@ -39,12 +40,12 @@ public final class UnloadedCertificates implements Detector {
 
     private static Cause cause(List<Rejected> all) {
         List<String> hosts = all.stream().map(Rejected::host).distinct().toList();
-        String programs = Names.of(
+        String programs = NameList.of(
                 all.stream().map(one -> one.component().program()).distinct().toList());
         Cause cause = Cause.of(
                 CODE,
                 hosts,
-                LocalizedMessage.of(CertificateMessage.NOT_LOADED, programs, Names.of(hosts)),
+                LocalizedMessage.of(CertificateMessage.NOT_LOADED, programs, NameList.of(hosts)),
                 new Remedy.Repair(
                         CertificateRepair.CODE, LocalizedMessage.of(CertificateMessage.NOT_LOADED_REMEDY, programs)));
         for (Rejected one : all) {

@@ -6,6 +6,7 @@ import dev.jangada.kube.model.KubeObject;
 import dev.jangada.kube.model.ObjectKey;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.sanitize.Sanitizer;
+import dev.jangada.problem.NameList;
 import dev.jangada.restore.Reason;
 import dev.jangada.restore.RestoreMessage;
 import dev.jangada.restore.RestoredKinds;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the planners of single kinds find out for each other and for the plan's header. Safe for use by several threads. */
@@ -150,13 +150,12 @@ final class PlanFindings {
     /** Names those objects. Secrets come first, because no installer can create them again. */
     Optional<Reason> systemObjectsNote() {
         int count = missingSystemObjects.size();
-        String names = missingSystemObjects.stream()
+        List<ObjectKey> sorted = missingSystemObjects.stream()
                 .sorted(Comparator.comparing(
                                 (ObjectKey key) -> !key.groupKind().kind().equals("Secret"))
                         .thenComparing(Comparator.naturalOrder()))
-                .limit(MAX_NAMED_SYSTEM_OBJECTS)
-                .map(ObjectKey::toString)
-                .collect(Collectors.joining(", ", "", count > MAX_NAMED_SYSTEM_OBJECTS ? ", \u2026" : ""));
+                .toList();
+        String names = NameList.of(sorted, MAX_NAMED_SYSTEM_OBJECTS);
         return count == 0
                 ? Optional.empty()
                 : Optional.of(Reason.of(RestoreMessage.SYSTEM_OBJECTS_MISSING, Integer.toString(count), names));

@@ -12,6 +12,7 @@ import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.kube.model.ResourceKind;
 import dev.jangada.kube.model.sanitize.Sanitizer;
 import dev.jangada.kube.model.transform.NamespaceMapping;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.restore.Reason;
 import dev.jangada.restore.RestoreMessage;
@@ -303,9 +304,6 @@ final class TargetDifferences {
 
     private static String listed(Stream<String> names) {
         List<String> all = names.distinct().toList();
-        return all.isEmpty()
-                ? "-"
-                : all.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
-                        + (all.size() > MAX_LISTED ? " (+" + (all.size() - MAX_LISTED) + ")" : "");
+        return all.isEmpty() ? "-" : NameList.of(all, MAX_LISTED);
     }
 }

@@ -11,6 +11,7 @@ import dev.jangada.kube.model.Selection;
 import dev.jangada.kube.model.sanitize.OwnerReferences;
 import dev.jangada.kube.model.transform.HelmRelease;
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.restore.RestoreMessage;
 import dev.jangada.restore.RestoreOptions;
@@ -149,8 +150,7 @@ public final class ReleaseScope {
     }
 
     private static String listed(Collection<HelmRevision> releases) {
-        return releases.stream().limit(MAX_LISTED).map(HelmRevision::path).collect(Collectors.joining(", "))
-                + (releases.size() > MAX_LISTED ? " …" : "");
+        return NameList.of(releases.stream().map(HelmRevision::path).toList(), MAX_LISTED);
     }
 
     /** Whether Helm has marked an object as part of a release, or it is one of the records. */

@@ -5,6 +5,7 @@ import dev.jangada.filetree.Transfer;
 import dev.jangada.kube.model.ObjectSource;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.LocalizedMessage;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.problem.Remark;
 import dev.jangada.repository.write.DirectoryWriter;
@@ -57,7 +58,6 @@ public final class ImageCapture {
     /** A blob that cannot be read must not keep those after it from being read. */
     private static final int MAX_FAILURES_OF_NODE = 3;
 
-    private static final int MAX_NAMES_IN_WARNING = 5;
     private static final int MAX_EARLIER_BACKUPS = 50;
     /** Each image of a registry that hangs would cost up to two minutes. */
     private static final int MAX_TIMEOUTS_OF_REGISTRY = 2;
@@ -405,10 +405,7 @@ public final class ImageCapture {
             remarks.add(Remark.of(LocalizedMessage.of(
                     ImageMessage.IMAGES_NOT_STORED,
                     list.gaps().size(),
-                    list.gaps().keySet().stream()
-                            .limit(MAX_NAMES_IN_WARNING)
-                            .collect(Collectors.joining(
-                                    ", ", "", list.gaps().size() > MAX_NAMES_IN_WARNING ? ", …" : "")),
+                    NameList.of(list.gaps().keySet()),
                     list.gaps().firstEntry().getValue().localized())));
         }
         List<String> unmatched = filter.matchingNone(used);

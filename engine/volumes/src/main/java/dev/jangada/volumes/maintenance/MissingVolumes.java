@@ -1,13 +1,13 @@
 package dev.jangada.volumes.maintenance;
 
 import dev.jangada.problem.ExitCode;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import dev.jangada.repository.format.Id;
 import dev.jangada.volumes.store.VolumeName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The volume backups that a restore should use according to the run records, and that no longer exist. This is damage: the records are in
@@ -18,8 +18,6 @@ import java.util.stream.Collectors;
  * @param backups the IDs of the backups that need them; for recorded moments, the backup that they begin with
  */
 public record MissingVolumes(long count, List<String> names, List<Id> backups) {
-
-    private static final int MAX_NAMED = 5;
 
     /** Adds up the losses of backups, by their IDs. A volume backup that several of them need counts once. */
     public static MissingVolumes of(Map<Id, List<VolumeHistory.Loss>> losses) {
@@ -54,14 +52,7 @@ public record MissingVolumes(long count, List<String> names, List<Id> backups) {
                         location,
                         count,
                         names.size(),
-                        some(names),
-                        some(backups.stream().map(Id::brief).toList())));
-    }
-
-    /** The beginning of a list, for a message. */
-    public static String some(List<String> names) {
-        return names.stream()
-                .limit(MAX_NAMED)
-                .collect(Collectors.joining(", ", "", names.size() > MAX_NAMED ? ", …" : ""));
+                        NameList.of(names),
+                        NameList.of(backups.stream().map(Id::brief).toList())));
     }
 }

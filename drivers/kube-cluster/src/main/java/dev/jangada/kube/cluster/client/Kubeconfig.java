@@ -8,6 +8,7 @@ import dev.jangada.kube.model.SpellingSuggestion;
 import dev.jangada.kube.model.yaml.KubeYaml;
 import dev.jangada.problem.ExitCode;
 import dev.jangada.problem.FileFailure;
+import dev.jangada.problem.NameList;
 import dev.jangada.problem.Problem;
 import java.io.File;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -243,13 +243,11 @@ public record Kubeconfig(String contextName, Entry context, Entry cluster, Entry
 
     /** The names for a message, with the most similar one first, and only some if there are many. */
     private static String some(Set<String> names, String wanted) {
-        if (names.size() <= CONTEXTS_TOLD) {
-            return String.join(", ", names);
-        }
-        return Stream.concat(SpellingSuggestion.of(wanted, names.stream()).stream(), names.stream())
-                .distinct()
-                .limit(CONTEXTS_TOLD)
-                .collect(Collectors.joining(", ", "", ", … (" + names.size() + ")"));
+        return NameList.of(
+                Stream.concat(SpellingSuggestion.of(wanted, names.stream()).stream(), names.stream())
+                        .distinct()
+                        .toList(),
+                CONTEXTS_TOLD);
     }
 
     /** Checks that the credentials are not placeholders of {@code kubectl config view}. */
