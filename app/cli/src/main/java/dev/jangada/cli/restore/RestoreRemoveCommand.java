@@ -80,9 +80,14 @@ final class RestoreRemoveCommand implements Callable<Integer> {
             return 0;
         }
         Confirmation.require(jangada, RestoreCommandMessage.RESTORE_REMOVE_ASK, chosen.size());
-        chosen.forEach(summary -> RestoreSource.remove(jangada.globals().cluster(), summary.folder()));
+        boolean isWhole = true;
+        for (RestoreSummary summary : chosen) {
+            List<Problem> left = RestoreSource.remove(jangada.globals().cluster(), summary.folder());
+            left.forEach(terminal::warn);
+            isWhole &= left.isEmpty();
+        }
         terminal.say(RestoreCommandMessage.RESTORE_REMOVED, chosen.size());
-        return 0;
+        return isWhole ? 0 : ExitCode.INCOMPLETE.code();
     }
 
     private static Instant since(String age) {

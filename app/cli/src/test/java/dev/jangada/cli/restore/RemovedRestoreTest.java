@@ -95,6 +95,18 @@ class RemovedRestoreTest {
     }
 
     @Test
+    void whatMayBeLeftInTheClusterIsNamedWithExitCode3() throws IOException {
+        Files.writeString(restores.resolve(UNFINISHED).resolve("shared.json"), """
+                {"formatVersion":1,"namespace":"shop","name":"journal","server":"https://127.0.0.1:1","context":"gone","version":1}""");
+
+        CliResult ran = jangada("restore", "remove", UNFINISHED, "--yes", "--force");
+
+        assertThat(ran.code()).as(ran.err()).isEqualTo(3);
+        assertThat(ran.err()).contains("shop/journal");
+        assertThat(left()).doesNotContain(UNFINISHED);
+    }
+
+    @Test
     void byName() throws IOException {
         CliResult last = jangada("restore", "remove", NEWEST, "--yes");
         assertThat(last.code()).isEqualTo(5);

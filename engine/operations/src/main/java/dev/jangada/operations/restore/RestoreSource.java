@@ -6,6 +6,7 @@ import dev.jangada.operations.Cluster;
 import dev.jangada.operations.retention.inuse.SourcesInUse;
 import dev.jangada.operations.source.ChosenMoment;
 import dev.jangada.operations.source.ClusterStateSource.Origin;
+import dev.jangada.problem.Problem;
 import dev.jangada.restore.Outcome;
 import dev.jangada.restore.RestoreFolder;
 import dev.jangada.restore.RestoreSummary;
@@ -26,13 +27,15 @@ public record RestoreSource(
     /**
      * Deletes the folder of a restore, and leaves its source to the retention rules.
      *
-     * @throws dev.jangada.problem.Problem if the restore is running, or its files cannot be deleted
+     * @return what may be left of it in its cluster
+     * @throws Problem if the restore is running, or its files cannot be deleted
      */
-    public static void remove(Cluster cluster, RestoreFolder folder) {
+    public static List<Problem> remove(Cluster cluster, RestoreFolder folder) {
         boolean isFetched = SharedRestores.isFetched(folder);
-        new SharedRestores(cluster).withdraw(folder);
+        List<Problem> left = new SharedRestores(cluster).withdraw(folder);
         cluster.restores().remove(folder);
         endUses(cluster, folder.id(), isFetched);
+        return left;
     }
 
     private static void endUses(Cluster cluster, String id, boolean isFetched) {

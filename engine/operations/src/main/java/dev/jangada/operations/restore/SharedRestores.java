@@ -21,6 +21,7 @@ import dev.jangada.restore.shared.SharedJournals;
 import dev.jangada.restore.shared.SharedMessage;
 import dev.jangada.restore.shared.SharedState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -150,42 +151,54 @@ public record SharedRestores(Cluster cluster) {
         }
     }
 
-    /** Deletes the copy and the helper Pods of a restore that the user gives up. Its cluster may be gone. */
-    void withdraw(RestoreFolder folder) {
+    /**
+     * Deletes the copy and the helper Pods of a restore that the user gives up. Its cluster may be gone.
+     *
+     * @return what may be left in the cluster
+     */
+    List<Problem> withdraw(RestoreFolder folder) {
+        var left = new ArrayList<Problem>();
         SharedState.of(folder.state())
                 .filter(_ -> !folder.state().isRunning())
-                .ifPresent(state -> warnIfLeft(folder, () -> {
+                .flatMap(state -> deleteCopy(folder, () -> {
                     try (LiveSource live = cluster.sources().openLive(new SourceName.Live(state.context()))) {
                         cluster.sharedRestores(live, cluster::repositoryKey).withdraw(folder.state());
-                        deleteHelpers(live, folder);
+                        deleteHelpers(live, folder).ifPresent(left::add);
                     }
-                }));
+                }))
+                .ifPresent(left::add);
+        return left;
     }
 
-    private void deleteHelpers(LiveSource live, RestoreFolder folder) {
+    private static Optional<Problem> deleteHelpers(LiveSource live, RestoreFolder folder) {
         try {
             LeftHelpers.delete(live, folder.id(), namespacesWithData(Plan.open(folder.plan())));
+            return Optional.empty();
         } catch (Problem problem) {
-            cluster.notices()
-                    .announce(new Problem(ExitCode.DONE, SharedMessage.HELPER_PODS_NOT_DELETED, folder.id(), problem));
+            return Optional.of(
+                    new Problem(ExitCode.INCOMPLETE, SharedMessage.HELPER_PODS_NOT_DELETED, folder.id(), problem));
         }
     }
 
     private void warnIfLeft(RestoreFolder folder, Runnable deletion) {
+        deleteCopy(folder, deletion).ifPresent(cluster.notices()::announce);
+    }
+
+    private static Optional<Problem> deleteCopy(RestoreFolder folder, Runnable deletion) {
         Optional<SharedState> state = SharedState.of(folder.state());
         try {
             Interruption.postponedFor(deletion);
+            return Optional.empty();
         } catch (Problem problem) {
             if (problem.is(SharedMessage.JOURNAL_BUSY)) {
                 throw problem;
             }
-            state.ifPresent(left -> cluster.notices()
-                    .announce(new Problem(
-                            ExitCode.DONE,
-                            SharedMessage.JOURNAL_NOT_DELETED,
-                            folder.id(),
-                            left.lease().path(),
-                            problem)));
+            return state.map(left -> new Problem(
+                    ExitCode.INCOMPLETE,
+                    SharedMessage.JOURNAL_NOT_DELETED,
+                    folder.id(),
+                    left.lease().path(),
+                    problem));
         }
     }
 }
