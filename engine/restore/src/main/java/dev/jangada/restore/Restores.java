@@ -236,6 +236,15 @@ public final class Restores {
         return List.copyOf(starts.values());
     }
 
+    /** Whether all that a restore has left stopped was started, and that was not undone. */
+    public boolean isStarted(RestoreFolder restore) {
+        return startsOf(restore).reversed().stream()
+                .findFirst()
+                .map(RestoreSummary::of)
+                .filter(last -> last.plan().header().hasNote(RestoreMessage.STARTS) && last.complete())
+                .isPresent();
+    }
+
     /** Visits the newest restore first, so an undo comes before its restore. Restores with damaged files are skipped. */
     private void forEachNotUndone(Consumer<RestoreSummary> visitor) {
         var undoneAt = new HashMap<String, Instant>();

@@ -69,7 +69,11 @@ final class RestoreReportCommand implements Callable<Integer> {
         switch (output) {
             case text ->
                 new RestoreText(jangada.terminal(), FollowUpCommand.of(jangada, repository), showAll)
-                        .printEarlier(report, readiness, undo);
+                        .printEarlier(
+                                report,
+                                readiness,
+                                undo,
+                                RestoreRun.restores(jangada).isStarted(report.folder()));
             case json -> {
                 ObjectNode json = RestoreJson.document(report, readiness);
                 undo.ifPresent(by -> json.put("undoneBy", by));

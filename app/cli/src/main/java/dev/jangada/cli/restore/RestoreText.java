@@ -39,6 +39,7 @@ final class RestoreText implements RestoreOutput {
 
     private boolean hasSkippedChanges;
     private boolean hasStoppedWorkloads;
+    private boolean isStarted;
 
     /**
      * An output.
@@ -101,7 +102,8 @@ final class RestoreText implements RestoreOutput {
     }
 
     /** Prints the report of an earlier restore. */
-    void printEarlier(RestoreReport report, ReadinessResult readiness, Optional<String> undo) {
+    void printEarlier(RestoreReport report, ReadinessResult readiness, Optional<String> undo, boolean isStarted) {
+        this.isStarted = isStarted;
 
         if (undo.isPresent()) {
             // Its consequences and next steps no longer apply.
@@ -220,10 +222,10 @@ final class RestoreText implements RestoreOutput {
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_REPORT, withRepository));
         }
         boolean holdsBack = header.hasNote(RestoreMessage.OBJECTS_HELD_BACK);
-        if (consequences.leavesStopped() && !holdsBack) {
+        if (consequences.leavesStopped() && !holdsBack && !isStarted) {
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_START, withRepository));
         }
-        if (holdsBack || consequences.holdsBack()) {
+        if ((holdsBack || consequences.holdsBack()) && !isStarted) {
             String stopped = header.starts().map(followUp::with).orElse(withRepository);
             commands.add(terminal.text(RestoreCommandMessage.RESTORE_NEXT_FORCE, stopped));
         }

@@ -107,9 +107,12 @@ class HeldBackTest {
         exits(5, "restore start --yes " + id);
         assertThat(kubectl(production, state)).endsWith(",true");
 
+        assertThat(exits(0, "restore report " + id)).contains("restore start " + id);
+
         exits(0, "restore start --force --yes " + id);
 
         assertThat(kubectl(production, state)).endsWith(",2,false");
+        assertThat(exits(0, "restore report " + id)).doesNotContain("restore start " + id);
         assertThat(kubectl(production, "get ingress/web -n staging -o=jsonpath={..host}"))
                 .isEqualTo("shop.example.org");
         assertThat(exits(0, "diff backup:latest live -n shop")).contains("No differences");

@@ -22,7 +22,6 @@ import dev.jangada.restore.PlanHeader;
 import dev.jangada.restore.ReducedPlan;
 import dev.jangada.restore.RestoreFlag;
 import dev.jangada.restore.RestoreFolder;
-import dev.jangada.restore.RestoreMessage;
 import dev.jangada.restore.RestoreOptions;
 import dev.jangada.restore.RestoreReport;
 import dev.jangada.restore.RestoreSteps;
@@ -209,13 +208,9 @@ public final class RestoreJobs {
         return job(id).flatMap(RestoreJob::choice);
     }
 
-    /** Whether all that a restore has left stopped was started, and that was not undone. */
+    /** See {@link Restores#isStarted}. */
     public boolean isStarted(RestoreFolder restore) {
-        return restores.startsOf(restore).reversed().stream()
-                .findFirst()
-                .map(RestoreSummary::of)
-                .filter(last -> last.plan().header().hasNote(RestoreMessage.STARTS) && last.complete())
-                .isPresent();
+        return restores.isStarted(restore);
     }
 
     /** Checks whether the workloads and PVCs of a restore work now. */

@@ -340,12 +340,13 @@ record ReportPage(ClusterData data, RestoreJobs jobs) {
     private Html next(PageContext context, RestoreStage stage, RestoreReport report, ConsequenceSummary consequences) {
         PlanHeader header = report.plan().header();
         var items = new ArrayList<Html>();
-        if (consequences.leavesStopped() && !jobs.isStarted(report.folder())) {
+        boolean isStarted = jobs.isStarted(report.folder());
+        if (consequences.leavesStopped() && !isStarted) {
             items.add(item(
                     RestorePageMessage.START_HINT,
                     actionButton(context, stage, RestoreAddress.START, "button.main", RestorePageMessage.PLAN_START)));
         }
-        if (header.hasNote(RestoreMessage.OBJECTS_HELD_BACK) || consequences.holdsBack()) {
+        if ((header.hasNote(RestoreMessage.OBJECTS_HELD_BACK) || consequences.holdsBack()) && !isStarted) {
             items.add(heldBack(context, stage, header));
         }
         if (StoredBackup.from(header.source()).isPresent()
