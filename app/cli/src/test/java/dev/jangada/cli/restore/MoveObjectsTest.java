@@ -11,10 +11,12 @@ import dev.jangada.kube.cluster.LiveSource;
 import dev.jangada.kube.model.Json;
 import dev.jangada.lab.ControlPlane;
 import dev.jangada.lab.Standalone;
+import dev.jangada.lab.Wait;
 import dev.jangada.restore.data.Application;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -154,6 +156,44 @@ class MoveObjectsTest {
         assertThat(List.of(source, target))
                 .map(cluster -> get(cluster, "early", "deployment/worker", "{.spec.replicas}"))
                 .containsExactly("1", "0");
+    }
+
+    @Test
+    void aMoveIsNotOverUntilItsBackupsCanBeTheLatest() throws IOException {
+        kubectl(source, "create namespace last");
+        String move = "move -n last --cluster old";
+        must(move + " --to new");
+        must("backup create --new-cluster --config %s --kubeconfig %s"
+                .formatted(home.resolve(".config/jangada/clusters/new/jangada.yaml"), source.kubeconfig()));
+
+        CliResult unconfirmed = run(move + " --switch");
+        must("backup create --cluster new --new-cluster");
+        apply(target, "default", """
+                apiVersion: apiregistration.k8s.io/v1
+                kind: APIService
+                metadata: {name: v1.nowhere.example}
+                spec:
+                  {group: nowhere.example, version: v1, groupPriorityMinimum: 1000, versionPriority: 15,
+                   service: {name: nowhere, namespace: default}}
+                """);
+        awaitBrokenApi(true);
+        CliResult partial = run(move + " --switch");
+        kubectl(target, "delete apiservice v1.nowhere.example");
+        awaitBrokenApi(false);
+
+        assertThat(List.of(unconfirmed, partial)).allSatisfy(result -> {
+            assertThat(result.code()).as(result.err()).isEqualTo(3);
+            assertThat(result.err()).containsIgnoringWhitespaces("The cluster new has no backup from after the move");
+        });
+        assertThat(partial.err()).contains("nowhere.example");
+        must(move + " --switch");
+    }
+
+    private void awaitBrokenApi(boolean isAnnounced) {
+        Wait.until(
+                Duration.ofMinutes(1),
+                () -> (run("get orders --cluster new").code() == 3) == isAnnounced,
+                () -> new IllegalStateException("the discovery of the target has not changed"));
     }
 
     private void define(String group, String kind) throws IOException {

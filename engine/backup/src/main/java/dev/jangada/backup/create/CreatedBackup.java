@@ -25,8 +25,14 @@ public record CreatedBackup(
 
     /** Whether it was taken from an empty or another cluster, or has failed to confirm a new one. */
     public boolean isOfUnconfirmedCluster() {
+        return whyUnconfirmed().isPresent();
+    }
+
+    /** The warning of a backup that {@link #isOfUnconfirmedCluster}. */
+    public Optional<Problem> whyUnconfirmed() {
         return manifest.warnings().stream()
-                .anyMatch(warning ->
-                        warning.is(BackupMessage.CLUSTER_CHANGED) || warning.is(BackupMessage.NOT_A_NEW_CLUSTER));
+                .filter(warning ->
+                        warning.is(BackupMessage.CLUSTER_CHANGED) || warning.is(BackupMessage.NOT_A_NEW_CLUSTER))
+                .findFirst();
     }
 }

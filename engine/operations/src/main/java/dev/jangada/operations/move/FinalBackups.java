@@ -60,8 +60,11 @@ record FinalBackups(MoveState state, MoveListener listener) {
                 try (CreateBackup backup =
                         CreateBackup.plan(cluster.withAllNamespaces(), request, Optional.of(repository))) {
                     CreateBackup.Result result = backup.run(listener.backup());
-                    // A recovery does not take a partial backup for the latest one.
+                    // A recovery takes neither a partial backup nor one of an unconfirmed cluster for the latest one.
                     MoveBackup.requireAllObjects(result);
+                    result.created().whyUnconfirmed().ifPresent(why -> {
+                        throw why;
+                    });
                     result.volumes().ifPresent(this::requireMovedVolumes);
                     return Optional.empty();
                 }
