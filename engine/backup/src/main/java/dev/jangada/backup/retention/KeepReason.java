@@ -27,6 +27,11 @@ public sealed interface KeepReason {
         return this instanceof Counted || this instanceof Within || this == Safety.NO_RULE;
     }
 
+    /** Whether it is a pin, a hold or a use, which a user may have to end. */
+    default boolean isProtection() {
+        return this instanceof Pinned || this instanceof InUse || this instanceof Held;
+    }
+
     /** Several reasons in one line. */
     static String join(Collection<KeepReason> reasons, Locale locale) {
         return reasons.stream().map(reason -> reason.in(locale)).collect(Collectors.joining("; "));

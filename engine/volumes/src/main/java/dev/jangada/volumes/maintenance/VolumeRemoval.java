@@ -53,12 +53,17 @@ public record VolumeRemoval(
         return reasons.reasons(volume.id().toString());
     }
 
-    /** For each volume that keeps backups, how many of them each reason keeps. */
+    /** For each volume that keeps backups, how many of them each reason keeps. Of several backups, each has only its main reasons. */
     public SortedMap<VolumeName, KeptVolume> keptByVolume() {
         var byVolume = new TreeMap<VolumeName, KeptVolume>();
         kept.stream().collect(Collectors.groupingBy(VolumeBackup::name)).forEach((name, own) -> {
             var counts = new LinkedHashMap<KeepReason, Integer>();
-            own.reversed().forEach(volume -> reasons(volume).forEach(reason -> counts.merge(reason, 1, Integer::sum)));
+            for (VolumeBackup volume : own.reversed()) {
+                List<KeepReason> all = reasons(volume);
+                all.stream()
+                        .filter(reason -> own.size() == 1 || reason.equals(all.getFirst()) || reason.isProtection())
+                        .forEach(reason -> counts.merge(reason, 1, Integer::sum));
+            }
             byVolume.put(name, new KeptVolume(own.size(), counts));
         });
         return byVolume;
