@@ -150,8 +150,9 @@ final class ChangedPiecesTest {
 
     @Test
     void theChangedPiecesOfALongFileAreReadWhileTheRestIsHashed() {
+        // With less data, the file would count as mostly holes, and be read instead of hashed.
         String volume =
-                lab.newDirectory("echo 15 >PG_VERSION; head -c 20M /dev/urandom >table; truncate -s 520M table");
+                lab.newDirectory("echo 15 >PG_VERSION; head -c 40M /dev/urandom >table; truncate -s 520M table");
         Backup first = lab.backup(volume);
         // The pages at both sides of the first 256 MiB, and the last one.
         lab.sh(volume, changing("table", 0, 32_767, 32_768, 66_559));
