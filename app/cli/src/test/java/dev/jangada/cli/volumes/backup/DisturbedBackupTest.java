@@ -212,7 +212,10 @@ final class DisturbedBackupTest {
 
         try (ChildJvm run = backups.start(BACKUP)) {
             run.await(() -> hooks("app").size() == 3, TIMEOUT);
+            // A second backup waits for the first one, up to this limit.
+            settings("timeout: 3s");
             assertThat(backup(3).at("/failure/code").asText()).isEqualTo("volumes-busy");
+            settings(SLOW);
             run.kill();
         }
         assertThat(backups.run("status", "--timeout=120s", "-ojson").out()).contains("post-hook-pending", "shop/app");
