@@ -161,7 +161,8 @@ final class ChangedPiecesTest {
         Backup second = lab.backup(host.at(volume), first.asPrevious());
 
         assertThat(host.actions).containsOnlyOnce("hashes").containsSubsequence("hashes", "ranges", "ranges", "ranges");
-        assertThat(second.result().transferredBytes()).isLessThan(4 * PIECE + 2 * OVERHEAD);
+        int hashLines = (520 << 20) / PIECE * 68;
+        assertThat(second.result().transferredBytes()).isLessThan(4 * PIECE + hashLines + OVERHEAD);
         lab.assertRestoresAs(second, volume);
     }
 
