@@ -480,14 +480,14 @@ final class JobsOnHostTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void aLostNodeIsAGapWithItsReason(@TempDir Path folder) throws Exception {
-        JobsWorkstation user = withFiles("lost", "local-path", 60, folder);
+        JobsWorkstation user = withFiles("power-cut", "local-path", 60, folder);
         Process backup = startSlowBackup(user);
         worker.cutPower();
 
         int exit = backup.waitFor();
         assertThat(user.output()).contains("Node node2 is not ready");
         assertThat(exit).isEqualTo(3);
-        assertThat(s3.objects("lost", "r/volume-data/locks/")).isEmpty();
+        assertThat(s3.objects("power-cut", "r/volume-data/locks/")).isEmpty();
         worker.boot();
         Wait.until(TIMEOUT, () -> jobs().isEmpty(), () -> new LabException("the Job is still there:\n" + jobs()));
     }
